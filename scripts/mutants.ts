@@ -6,6 +6,8 @@ import { strictly } from '../harness/conformance/mutants/outdated.ts';
 import { exitCodeOf } from './command/exit-codes.ts';
 import { bracket, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { locateModel } from './models/located-model.ts';
+import { recorderOf } from './models/recorded-file.ts';
 import { runAlone } from './verify/part-command.ts';
 import { mutantTable, partLines } from './verify/protocol-report.ts';
 import { reproduceMutants } from './verify/reproduce.ts';
@@ -13,13 +15,19 @@ import { reproduceMutants } from './verify/reproduce.ts';
 export interface MutantsCommandOptions {
   readonly seed?: number;
   readonly json?: boolean;
+  readonly update?: boolean;
 }
 
 /** Returns the exit code; a mutant that survives makes the run vacuous, and an outdated one unknown. */
 export async function mutants(name: string, options: MutantsCommandOptions): Promise<number> {
-  const { seed, json } = options;
+  const { seed, json, update } = options;
+  const record = update === true ? recorderOf(await locateModel(name)) : undefined;
   const line = progressUnless(json, `mutants ${name}`);
-  const result = strictly(await runAlone('mutants', name, { seed }, line));
+  const result = strictly(await runAlone('mutants', name, { seed, update }, line));
+  const hints = result.mutants.flatMap(({ name: bug, code }) =>
+    code?.killed === true && code.shownBy !== undefined ? [[bug, code.shownBy]] : [],
+  );
+  if (result.verdict !== 'unknown') record?.({ mutants: Object.fromEntries(hints) });
   const exitCode = exitCodeOf(result.verdict);
   if (json === true) {
     printJson({ ...result, exitCode });

@@ -1,20 +1,39 @@
 /** `lockstep soak`: long simulated runs under steady load and lasting faults, checked against the model's bounds. */
+
+import { costTolerances } from '../harness/conformance/recorded.ts';
 import type { SoakOptions } from '../harness/conformance/soak/soak.ts';
+import type { SoakResult } from '../harness/conformance/soak/soak-result.ts';
 import { exitCodeOf } from './command/exit-codes.ts';
 import { printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { locateModel } from './models/located-model.ts';
+import { recorderOf } from './models/recorded-file.ts';
 import { reproduceSoak } from './soak/soak-report.ts';
 import type { FailureFlags } from './verify/failure-output.ts';
 import { runAlone } from './verify/part-command.ts';
 import { printPart } from './verify/protocol-report.ts';
 
-type Options = Pick<SoakOptions, 'seed' | 'runs' | 'run' | 'scale'> & FailureFlags;
+type Options = Pick<SoakOptions, 'seed' | 'runs' | 'run' | 'scale'> &
+  FailureFlags & { readonly update?: boolean };
+
+function costsOf({ bounds }: SoakResult): Record<string, number> {
+  const costs = bounds.filter(
+    ({ name, status }) => name in costTolerances && status === 'not stated',
+  );
+  return Object.fromEntries(
+    costs.flatMap(({ name, measured }) =>
+      measured === undefined ? [] : [[name, Number(measured.toPrecision(3))]],
+    ),
+  );
+}
 
 /** Returns the exit code. */
 export async function soak(name: string, options: Options): Promise<number> {
-  const { seed, runs, run, scale, json, details } = options;
+  const { seed, runs, run, scale, json, details, update } = options;
+  const record = update === true ? recorderOf(await locateModel(name)) : undefined;
   const line = progressUnless(json, `soak ${name}`);
-  const result = await runAlone('soak', name, { seed, runs, run, scale }, line, options);
+  const result = await runAlone('soak', name, { seed, runs, run, scale, update }, line, options);
+  if (result.verdict === 'ok') record?.({ costs: costsOf(result) });
   const exitCode = exitCodeOf(result.verdict);
   if (json === true) {
     printJson({ ...result, exitCode });

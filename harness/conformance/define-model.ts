@@ -2,9 +2,19 @@
  * A model as its author writes it. Four fields have two names: the current one, and the one of the first release. `Model`
  * keeps the latter, so code that reads or overrides them on a defined model goes on working.
  */
-import type { Model, RefineScope, RunScope, Scope, Settings, SettingsDefinition } from './model.ts';
+
+import type {
+  Model,
+  ModelConfig,
+  RefineScope,
+  RunScope,
+  Scope,
+  Settings,
+  SettingsDefinition,
+} from './model.ts';
 import { noConfig, noMapping } from './no-specification.ts';
 import { settingKey } from './settings.ts';
+import { withChecksOf } from './setup.ts';
 
 /** `T`, in which the field `Old` may be given as `New` instead. */
 type Renamed<T, Old extends keyof T, New extends string> = Omit<T, Old> &
@@ -26,7 +36,9 @@ export interface RunScopeDefinition extends RunScope {
 
 /** The argument of `defineModel`: a `Model` with the fields `workload`, `waived`, `status` and `effectiveFaults`. */
 export interface ModelDefinition
-  extends Omit<Model, 'replay' | 'refine' | 'refineAlso' | 'run' | 'evidence'> {
+  extends Omit<Model, 'replay' | 'refine' | 'refineAlso' | 'run' | 'evidence' | 'configs'> {
+  /** A configuration that is only named, or has no `expect`, must hold with the counts in `recorded`. */
+  readonly configs: readonly (string | Optional<ModelConfig, 'expect'>)[];
   /** Random replay: generous bounds and a realistic network. */
   readonly replay: Renamed<Model['replay'], 'outside', 'workload'>;
   /** Exhaustive refinement: small bounds, and the network of the specification. */
@@ -82,9 +94,29 @@ const sections = ['replay', 'refine', 'refineAlso', 'run', 'evidence'] as const;
 export function defineModel(given: ModelDefinition | CodeModelDefinition): Model {
   const definition = isOfCode(given) ? withoutSpecification(given) : given;
   const renamed = sections.filter((section) => hasCurrentNames(definition?.[section]));
-  if (renamed.length === 0) return definition as Model;
   const stored = renamed.map((section) => [section, withStoredNames(definition[section])]);
-  return { ...definition, ...Object.fromEntries(stored) };
+  const model = withRecorded(
+    renamed.length === 0 ? definition : { ...definition, ...Object.fromEntries(stored) },
+  );
+  const protocol = model?.replay?.protocol;
+  return protocol instanceof Object ? withChecksOf(model, protocol) : model;
+}
+
+function withRecorded(definition: ModelDefinition): Model {
+  const { recorded, configs, mutants } = definition ?? {};
+  if (!recorded || !Array.isArray(configs) || !Array.isArray(mutants)) return definition as Model;
+  return {
+    ...(definition as Model),
+    configs: configs.map((entry) => {
+      const config = typeof entry === 'string' ? { file: entry } : entry;
+      const [distinct, generated, depth] = recorded.states?.[config?.file] ?? [];
+      return { expect: { verdict: 'ok', distinct, generated, depth }, ...config };
+    }),
+    mutants: mutants.map((mutant) => {
+      const shownBy = recorded.mutants?.[mutant?.name];
+      return shownBy === undefined ? mutant : { shownBy, ...mutant };
+    }),
+  };
 }
 
 function isOfCode(given: ModelDefinition | CodeModelDefinition): given is CodeModelDefinition {

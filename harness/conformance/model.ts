@@ -11,14 +11,13 @@ import type { Condition, FinishedRun } from './condition.ts';
 import type { Lesson } from './lesson.ts';
 import type { Mapping } from './mapping/mapping.ts';
 import type { Mutant } from './mutants/mutant.ts';
-import type { NodeInvariant } from './node-invariant.ts';
+import type { Recorded } from './recorded.ts';
 import type { Revision } from './revision.ts';
 import type { Scenario } from './scenario.ts';
 import type { FastCheck, Variation } from './settings.ts';
+import type { ChecksBySetup } from './setup.ts';
 import type { SoakScope } from './soak/soak-scope.ts';
-import type { StepProperty } from './step-property.ts';
 import type { ClockScope } from './timed/clock-scope.ts';
-import type { TimedProperty } from './timed/timed-property.ts';
 
 /** The expected result of model checking a configuration, as TLC reports it. `ok` builds the first form. */
 export type Expectation =
@@ -172,7 +171,7 @@ export interface ModelFiles {
 }
 
 /** Everything that is verified for one protocol: configurations, mapping, scopes, scenarios and mutants. See `defineModel`. */
-export interface Model {
+export interface Model extends ChecksBySetup {
   readonly name: string;
   /** Where the specification and the implementation are, if they are not beside the model file. */
   readonly files?: ModelFiles;
@@ -184,22 +183,18 @@ export interface Model {
   readonly sources?: readonly string[];
   /** The changes that outdate stored event lists or traces, oldest first. The first entry describes revision 2. */
   readonly revisions?: readonly Revision[];
+  /** The export of the generated file `recorded.ts` beside the model. */
+  readonly recorded?: Recorded;
   readonly configs: readonly ModelConfig[];
   readonly mapping: Mapping;
   /** Mappings to further modules. Replay checks them in the same runs as `mapping`. */
   readonly mappings?: readonly FurtherMapping[];
-  /** Invariants on the state of a single node, checked after each of its steps. */
-  readonly invariants?: readonly NodeInvariant[];
-  /** Properties of a single step of a node. */
-  readonly stepProperties?: readonly StepProperty[];
   /** What may differ between a start from compacted records and one from all records. Default: nothing. */
   readonly compaction?: CompactionRule;
   /** If given, even empty, a fair action that is enabled when the code is at rest is a violation, not a warning. */
   readonly fairness?: FairnessRule;
   /** If given, even empty, a finding of the general checks of duplicates and retries is a violation, not a warning. */
   readonly messageChecks?: MessageChecks;
-  /** Bounds on durations, checked in the histories that run on a clock and in the soak. */
-  readonly timed?: readonly TimedProperty[];
   /** Long runs under steady load and lasting faults, and the bounds that they must meet. */
   readonly soak?: SoakScope;
   /** For random replay: generous bounds, real network. */

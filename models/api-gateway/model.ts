@@ -1,5 +1,5 @@
 /** The API gateway: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults, type WorldOptions } from 'lockstep/model';
+import { defineModel, usualFaults, type WorldOptions } from 'lockstep/model';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import { settingsOf } from '../../impl/api-gateway/options.ts';
 import type { Instance } from '../../impl/api-gateway/service.ts';
@@ -12,6 +12,7 @@ import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { authorized, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { compositionScope, sessionScope, settings } from './scopes.ts';
 import { soak } from './soak.ts';
@@ -46,12 +47,13 @@ export const model = defineModel({
       specification: 'changed',
     },
   ],
+  recorded,
   configs: [
-    { file: 'MCGatewaySessions.cfg', expect: ok(3846, 30_938, 11) },
-    { file: 'MCGatewaySessionsSkew.cfg', expect: ok(2241, 21_061, 12) },
-    { file: 'MCGatewaySessionsRotation.cfg', expect: ok(2517, 17_954, 12) },
-    { file: 'MCComposition.cfg', expect: ok(841, 2959, 11) },
-    { file: 'MCCompositionVersions.cfg', expect: ok(1465, 4217, 9) },
+    'MCGatewaySessions.cfg',
+    'MCGatewaySessionsSkew.cfg',
+    'MCGatewaySessionsRotation.cfg',
+    'MCComposition.cfg',
+    'MCCompositionVersions.cfg',
     {
       file: 'MCGatewaySessionsDebugRevokedAtOnce.cfg',
       expect: { violation: 'DebugRevokedAtOnce' },

@@ -1,5 +1,5 @@
 /** The blob store: what is checked, the expected results, and the evidence that a run must give. */
-import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { blobMap } from './blob-map.ts';
@@ -9,6 +9,7 @@ import { lesson } from './lesson.ts';
 import { mutants } from './mutants.ts';
 import { invariants } from './node-properties.ts';
 import { stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { failureScope, indexScope, repairScope, sealScope } from './refinement.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
@@ -27,11 +28,12 @@ export const model = defineModel({
   topic: 'File storage',
   book: ['17', '17.1'],
   sources: ['Calder et al., Windows Azure Storage, SOSP 2011, sections 4 and 5'],
+  recorded,
   configs: [
-    { file: 'MCExtentStream.cfg', expect: ok(1119, 4488, 25) },
-    { file: 'MCExtentStreamLiveness.cfg', expect: ok(3734, 17_491, 16) },
+    'MCExtentStream.cfg',
+    'MCExtentStreamLiveness.cfg',
     { file: 'MCExtentStreamDebugUnacked.cfg', expect: { violation: 'DebugOnlyAcked', states: 6 } },
-    { file: 'MCBlobIndex.cfg', expect: ok(2380, 42_302, 14) },
+    'MCBlobIndex.cfg',
   ],
   mapping: streamMapping(1),
   mappings: [

@@ -1,11 +1,12 @@
 /** The model of broadcast: configurations with TLC's results, mappings, scopes and the required evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { causalBroadcast, settled } from './deliveries.ts';
 import { inbox } from './inbox-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping, removal } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
   refined,
@@ -28,12 +29,13 @@ export const model = defineModel({
     'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987, section 1.3',
   ],
   revisions: [{ change: 'the fixed scope has a reorder buffer' }],
+  recorded,
   configs: [
-    { file: 'MCReliableBroadcast.cfg', expect: ok(1_296, 5_185, 14) },
-    { file: 'MCReliableBroadcastFive.cfg', expect: ok(2_400, 13_134, 13) },
-    { file: 'MCReliableBroadcastLiveness.cfg', expect: ok(72, 172, 8) },
-    { file: 'MCReliableBroadcastLivenessReliable.cfg', expect: ok(133, 340, 9) },
-    { file: 'MCReliableBroadcastLivenessBestEffort.cfg', expect: ok(133, 308, 9) },
+    'MCReliableBroadcast.cfg',
+    'MCReliableBroadcastFive.cfg',
+    'MCReliableBroadcastLiveness.cfg',
+    'MCReliableBroadcastLivenessReliable.cfg',
+    'MCReliableBroadcastLivenessBestEffort.cfg',
     {
       file: 'MCReliableBroadcastBrokenNotUniform.cfg',
       expect: { violation: 'UniformAgreementProp' },
@@ -42,20 +44,20 @@ export const model = defineModel({
       file: 'MCReliableBroadcastBrokenMajorityGone.cfg',
       expect: { violation: 'UniformAgreementProp' },
     },
-    { file: 'MCMemberRemoval.cfg', expect: ok(1_604, 27_933, 17) },
-    { file: 'MCInbox.cfg', expect: ok(251, 1_491, 7) },
-    { file: 'MCGossip.cfg', expect: ok(1_723, 7_136, 20) },
-    { file: 'MCGossipLiveness.cfg', expect: ok(360, 1_131, 11) },
+    'MCMemberRemoval.cfg',
+    'MCInbox.cfg',
+    'MCGossip.cfg',
+    'MCGossipLiveness.cfg',
     { file: 'MCGossipBrokenRecurringPartition.cfg', expect: { violation: 'GossipReachesAllProp' } },
     {
       file: 'MCGossipBrokenForgetsTooSoon.cfg',
       expect: { violation: 'NothingLostInv', states: 5 },
     },
     { file: 'MCGossipDebugForgotten.cfg', expect: { violation: 'DebugForgotten', states: 4 } },
-    { file: 'MCCausalBroadcast.cfg', expect: ok(2_064, 8_158, 19) },
-    { file: 'MCCausalBroadcastTwice.cfg', expect: ok(1_803, 6_178, 20) },
-    { file: 'MCCausalBroadcastLiveness.cfg', expect: ok(158, 371, 11) },
-    { file: 'MCCausalBroadcastLarge.cfg', expect: ok(217_587, 1_198_224, 28) },
+    'MCCausalBroadcast.cfg',
+    'MCCausalBroadcastTwice.cfg',
+    'MCCausalBroadcastLiveness.cfg',
+    'MCCausalBroadcastLarge.cfg',
     {
       file: 'MCCausalBroadcastDebugDeliveryDelayed.cfg',
       expect: { violation: 'DebugDeliveryDelayed', states: 6 },

@@ -1,12 +1,5 @@
 /** The CALM cart: what is checked, the expected results, and the evidence that a run must give. */
-import {
-  defineModel,
-  type Effect,
-  nodeNames,
-  ok,
-  type Protocol,
-  usualFaults,
-} from 'lockstep/model';
+import { defineModel, type Effect, nodeNames, type Protocol, usualFaults } from 'lockstep/model';
 import { calmCart } from '../../impl/calm-cart/calm-cart.ts';
 import type { Message } from '../../impl/calm-cart/message.ts';
 import { linearizableWithout } from './condition.ts';
@@ -14,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, refusals, stepProperties, timedFor } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { allButOne, clients, defaults, settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -69,10 +63,11 @@ export const model = defineModel({
     'Alvaro, Conway, Hellerstein and Marczak, Consistency Analysis in Bloom, CIDR 2011',
     'Conway et al., Logic and Lattices for Distributed Programming, SoCC 2012',
   ],
+  recorded,
   configs: [
-    { file: 'MCCalmCart.cfg', expect: ok(3250, 18_714, 14) },
-    { file: 'MCCalmCartGossip.cfg', expect: ok(5470, 33_823, 14) },
-    { file: 'MCCalmCartOneReplica.cfg', expect: ok(1636, 7360, 11) },
+    'MCCalmCart.cfg',
+    'MCCalmCartGossip.cfg',
+    'MCCalmCartOneReplica.cfg',
     {
       file: 'MCCalmCartDebugUnsealed.cfg',
       expect: { violation: 'DebugUnsealedCorrect', states: 5 },

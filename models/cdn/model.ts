@@ -1,5 +1,5 @@
 /** The CDN: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
 import { defaultTuning } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
@@ -10,6 +10,7 @@ import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { purgeLogMapping } from './purge-log-mapping.ts';
+import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { routingMapping } from './routing-mapping.ts';
 import { scenarios } from './scenarios.ts';
@@ -47,16 +48,17 @@ export const model = defineModel({
     'RFC 8966, The Babel Routing Protocol',
   ],
   revisions: [timeoutTimerRenamed],
+  recorded,
   configs: [
-    { file: 'MCPurgeBarrier.cfg', expect: ok(1180, 2452, 17) },
-    { file: 'MCPurgeBarrierEdgesLarge.cfg', expect: ok(10_854, 28_682, 18) },
-    { file: 'MCPurgeBarrierFaultsLarge.cfg', expect: ok(57_211, 290_439, 20) },
-    { file: 'MCPurgeBarrierVariants.cfg', expect: ok(1571, 3307, 18) },
+    'MCPurgeBarrier.cfg',
+    'MCPurgeBarrierEdgesLarge.cfg',
+    'MCPurgeBarrierFaultsLarge.cfg',
+    'MCPurgeBarrierVariants.cfg',
     { file: 'MCPurgeBarrierDebugRace.cfg', expect: { violation: 'DebugFillRacesPurge' } },
-    { file: 'CdnHierarchyLiveness.cfg', expect: ok(432, 3715, 11) },
-    { file: 'MCPurgeLog.cfg', expect: ok(2493, 13_357, 19) },
-    { file: 'MCOverlayRouting.cfg', expect: ok(2110, 30_888, 18) },
-    { file: 'OverlayConvergence.cfg', expect: ok(934, 6743, 17) },
+    'CdnHierarchyLiveness.cfg',
+    'MCPurgeLog.cfg',
+    'MCOverlayRouting.cfg',
+    'OverlayConvergence.cfg',
   ],
   mapping,
   mappings: [

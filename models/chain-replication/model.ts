@@ -1,5 +1,5 @@
 /** The model of chain replication: configurations, scopes and required evidence. */
-import { defineModel, ok, usualFaults, type World, type WorldOptions } from 'lockstep/model';
+import { defineModel, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
 import { mapsSorted } from '../lib/revisions.ts';
 import { directScenarios } from './direct-scenarios.ts';
@@ -9,6 +9,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { boundedKv } from './object.ts';
 import { invariants, nodeProperties, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clients, servers, settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -25,15 +26,15 @@ function options(network: 'copies' | 'set'): WorldOptions {
 
 /** The configurations with TLC's results: safety and liveness, reachability, and negative controls. */
 const configs = [
-  { file: 'MCChainReplication.cfg', expect: ok(6_593, 32_127, 22) },
-  { file: 'MCChainReplicationExtendLarge.cfg', expect: ok(4_114, 20_303, 23) },
-  { file: 'MCChainReplicationReturn.cfg', expect: ok(4_209, 18_112, 22) },
-  { file: 'MCChainReplicationRetire.cfg', expect: ok(6_264, 24_646, 26) },
-  { file: 'MCChainReplicationRetireAll.cfg', expect: ok(1_134, 3_572, 17) },
-  { file: 'MCChainReplicationClientCrash.cfg', expect: ok(1_745, 5_338, 23) },
-  { file: 'MCChainReplicationLiveness.cfg', expect: ok(1_089, 3_579, 18) },
-  { file: 'MCChainReplicationLivenessLarge.cfg', expect: ok(8_515, 35_721, 21) },
-  { file: 'MCChainReplicationLivenessReturnLarge.cfg', expect: ok(5_028, 17_423, 23) },
+  'MCChainReplication.cfg',
+  'MCChainReplicationExtendLarge.cfg',
+  'MCChainReplicationReturn.cfg',
+  'MCChainReplicationRetire.cfg',
+  'MCChainReplicationRetireAll.cfg',
+  'MCChainReplicationClientCrash.cfg',
+  'MCChainReplicationLiveness.cfg',
+  'MCChainReplicationLivenessLarge.cfg',
+  'MCChainReplicationLivenessReturnLarge.cfg',
   {
     file: 'MCChainReplicationBrokenLivenessNoSurvivor.cfg',
     expect: { violation: 'EveryWriteCommitsAnywayProp' },
@@ -42,7 +43,7 @@ const configs = [
     file: 'MCChainReplicationBrokenLivenessNoResend.cfg',
     expect: { violation: 'EveryWriteCommitsProp' },
   },
-  { file: 'MCChainReplicationLarge.cfg', expect: ok(550_069, 3_091_565, 41) },
+  'MCChainReplicationLarge.cfg',
   {
     file: 'MCChainReplicationDebugHandedOver.cfg',
     expect: { violation: 'DebugHandedOver', states: 6 },
@@ -55,13 +56,13 @@ const configs = [
     file: 'MCChainReplicationBrokenJoining.cfg',
     expect: { violation: 'DurableEverywhereInv', states: 8 },
   },
-  { file: 'MCCraq.cfg', expect: ok(2_299, 19_180, 23) },
-  { file: 'MCCraqCrash.cfg', expect: ok(4_565, 24_199, 20) },
-  { file: 'MCCraqExtend.cfg', expect: ok(992, 4_555, 21) },
-  { file: 'MCCraqBounded.cfg', expect: ok(423, 2_288, 16) },
-  { file: 'MCCraqLiveness.cfg', expect: ok(237, 673, 13) },
-  { file: 'MCCraqBoundedLarge.cfg', expect: ok(12_245, 94_535, 25) },
-  { file: 'MCCraqLivenessLarge.cfg', expect: ok(4_565, 24_199, 20) },
+  'MCCraq.cfg',
+  'MCCraqCrash.cfg',
+  'MCCraqExtend.cfg',
+  'MCCraqBounded.cfg',
+  'MCCraqLiveness.cfg',
+  'MCCraqBoundedLarge.cfg',
+  'MCCraqLivenessLarge.cfg',
   {
     file: 'MCCraqBrokenLivenessNoSurvivor.cfg',
     expect: { violation: 'EveryReadAnsweredAnywayProp' },
@@ -94,6 +95,7 @@ export const model = defineModel({
     'Terrace and Freedman, Object Storage on CRAQ, USENIX ATC 2009',
   ],
   revisions: [mapsSorted],
+  recorded,
   configs,
   mapping,
   invariants,

@@ -1,5 +1,5 @@
 /** The circuit breaker: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, type Event, type NodeId, ok, usualFaults } from 'lockstep/model';
+import { defineModel, type Event, type NodeId, usualFaults } from 'lockstep/model';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateResults } from './condition.ts';
@@ -7,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timedOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, link, replayed } from './scopes.ts';
 import { settings } from './settings.ts';
@@ -39,11 +40,12 @@ export const model = defineModel({
     'Brooker, Will circuit breakers solve my problems?, 2022',
   ],
   revisions: [timeoutTimerRenamed],
+  recorded,
   configs: [
-    { file: 'MCCircuitBreaker.cfg', expect: ok(1134, 8149, 28) },
-    { file: 'MCCircuitBreakerLarge.cfg', expect: ok(6268, 61_667, 34) },
-    { file: 'MCCircuitBreakerForget.cfg', expect: ok(494, 3573, 17) },
-    { file: 'MCCircuitBreakerLiveness.cfg', expect: ok(638, 4715, 25) },
+    'MCCircuitBreaker.cfg',
+    'MCCircuitBreakerLarge.cfg',
+    'MCCircuitBreakerForget.cfg',
+    'MCCircuitBreakerLiveness.cfg',
     {
       file: 'MCCircuitBreakerDebugRejected.cfg',
       expect: { violation: 'DebugRejected', states: 5 },

@@ -1,5 +1,5 @@
 /** Clock synchronization: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import type { Clock } from '../../impl/clock-sync/clock.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';
 import { type ClockSettings, clockSettings } from '../../impl/clock-sync/options.ts';
@@ -8,6 +8,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { orderedReadings, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
   clients,
@@ -43,11 +44,12 @@ export const model = defineModel({
     'RFC 5905, Network Time Protocol Version 4',
     "Corbett et al., Spanner: Google's Globally-Distributed Database, OSDI 2012, section 3",
   ],
+  recorded,
   configs: [
-    { file: 'MCClockSync.cfg', expect: ok(467, 2888, 8) },
-    { file: 'MCClockSyncDrift.cfg', expect: ok(985, 3578, 9) },
-    { file: 'MCClockSyncHoldover.cfg', expect: ok(2708, 28_547, 6) },
-    { file: 'MCClockSyncLiveness.cfg', expect: ok(1375, 14_255, 16) },
+    'MCClockSync.cfg',
+    'MCClockSyncDrift.cfg',
+    'MCClockSyncHoldover.cfg',
+    'MCClockSyncLiveness.cfg',
     { file: 'MCClockSyncDebugAsymmetricDelay.cfg', expect: { violation: 'DebugAsymmetricDelay' } },
     { file: 'MCClockSyncDebugFalseticker.cfg', expect: { violation: 'DebugFalsetickerOutvoted' } },
     { file: 'MCClockSyncBrokenTwoFalsetickers.cfg', expect: missesReal },

@@ -1,5 +1,5 @@
 /** Configuration distribution: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import { configDistribution } from '../../impl/config-distribution/config-distribution.ts';
 import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
@@ -9,6 +9,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { stepPropertiesOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { scheduleMapping } from './schedule-mapping.ts';
 import { type Cluster, clusterOf, protocolFor, replayed } from './scopes.ts';
@@ -49,14 +50,15 @@ export const model = defineModel({
     "Magerramov, Avoiding overload in distributed systems by putting the smaller service in control, Amazon Builders' Library",
     "Weiss and Furr, Static stability using Availability Zones, Amazon Builders' Library",
   ],
+  recorded,
   configs: [
-    { file: 'MCConfigDistribution.cfg', expect: ok(483, 3162, 16) },
-    { file: 'MCConfigDistributionFaults.cfg', expect: ok(1818, 10_641, 19) },
-    { file: 'MCConfigDistributionDeltas.cfg', expect: ok(3445, 14_904, 13) },
-    { file: 'MCConfigDistributionLiveness.cfg', expect: ok(995, 4611, 15) },
+    'MCConfigDistribution.cfg',
+    'MCConfigDistributionFaults.cfg',
+    'MCConfigDistributionDeltas.cfg',
+    'MCConfigDistributionLiveness.cfg',
     { file: 'MCConfigDistributionDebugRejected.cfg', expect: { violation: 'DebugRejected' } },
     { file: 'MCConfigDistributionDebugDisagree.cfg', expect: { violation: 'DebugDisagree' } },
-    { file: 'MCSchedule.cfg', expect: ok(2058, 10_612, 15) },
+    'MCSchedule.cfg',
     { file: 'MCScheduleDebugCollision.cfg', expect: { violation: 'DebugCollision' } },
   ],
   mapping,

@@ -1,10 +1,11 @@
 /** Congestion control: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults, type WorldOptions } from 'lockstep/model';
+import { defineModel, usualFaults, type WorldOptions } from 'lockstep/model';
 import { intactTransfers } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { checksOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { samplingMapping } from './sampling-mapping.ts';
 import { scenarios } from './scenarios.ts';
 import { dropping, marking, replayed, running, setting } from './scopes.ts';
@@ -40,19 +41,20 @@ export const model = defineModel({
       specification: 'changed',
     },
   ],
+  recorded,
   configs: [
-    { file: 'MCCongestionControl.cfg', expect: ok(2_178, 4_148, 37) },
-    { file: 'MCCongestionControlMark.cfg', expect: ok(1_733, 3_086, 28) },
-    { file: 'MCCongestionControlShared.cfg', expect: ok(1_725, 6_215, 26) },
-    { file: 'MCCongestionControlFaults.cfg', expect: ok(3_807, 29_115, 23) },
-    { file: 'MCCongestionControlFaultsLarge.cfg', expect: ok(143_530, 1_177_653, 38) },
+    'MCCongestionControl.cfg',
+    'MCCongestionControlMark.cfg',
+    'MCCongestionControlShared.cfg',
+    'MCCongestionControlFaults.cfg',
+    'MCCongestionControlFaultsLarge.cfg',
     {
       file: 'MCCongestionControlDebugTwoLosses.cfg',
       expect: { violation: 'DebugTwoLosses', states: 12 },
     },
-    { file: 'MCFairShare.cfg', expect: ok(729, 1_458, 1) },
+    'MCFairShare.cfg',
     { file: 'MCFairShareBrokenSubtract.cfg', expect: { violation: 'FairInTheLimitProp' } },
-    { file: 'MCRttSampling.cfg', expect: ok(107, 764, 7) },
+    'MCRttSampling.cfg',
   ],
   mapping,
   mappings: [{ mapping: samplingMapping, config: 'MCRttSamplingReplay.cfg' }],

@@ -1,5 +1,5 @@
 /** Consistent hashing: the configurations, mappings, scopes and minimum evidence of its verification. */
-import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
+import { defineModel, kv, usualFaults } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
 import { clientProperties } from './client-properties.ts';
 import { lesson } from './lesson.ts';
@@ -8,6 +8,7 @@ import { mutants } from './mutants.ts';
 import { probes } from './probes.ts';
 import { service } from './projection.ts';
 import { invariants, serverProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
@@ -30,12 +31,13 @@ export const model = defineModel({
         'a client sends its request before it sets its timers, and messages list keys in order',
     },
   ],
+  recorded,
   configs: [
-    { file: 'MCConsistentHashing.cfg', expect: ok(1_674, 14_995, 20) },
-    { file: 'MCConsistentHashingLeave.cfg', expect: ok(428, 2409, 13) },
-    { file: 'MCConsistentHashingTwoLarge.cfg', expect: ok(11_379, 95_249, 20) },
-    { file: 'MCConsistentHashingLarge.cfg', expect: ok(65_358, 821_940, 26) },
-    { file: 'MCConsistentHashingLiveness.cfg', expect: ok(204, 1820, 16) },
+    'MCConsistentHashing.cfg',
+    'MCConsistentHashingLeave.cfg',
+    'MCConsistentHashingTwoLarge.cfg',
+    'MCConsistentHashingLarge.cfg',
+    'MCConsistentHashingLiveness.cfg',
     {
       file: 'MCConsistentHashingDebugOldView.cfg',
       expect: { violation: 'DebugOldViewEnds', states: 2 },
@@ -45,7 +47,7 @@ export const model = defineModel({
       expect: { violation: 'DebugOneJoins', states: 3 },
     },
     { file: 'MCConsistentHashingDebugTwoDead.cfg', expect: { violation: 'ChangeEndsProp' } },
-    { file: 'MCStreaming.cfg', expect: ok(3_826, 35_035, 15) },
+    'MCStreaming.cfg',
   ],
   mapping,
   mappings: [{ mapping: streamingMapping, config: 'MCStreamingReplay.cfg' }],

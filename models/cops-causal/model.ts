@@ -1,11 +1,12 @@
 /** COPS: what is checked, the expected results, and the evidence that a run must give. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { copsCausal } from '../../impl/cops-causal/cops-causal.ts';
 import { causal } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timedFor } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { constantsOf, defaultTiming, fixed, settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -35,10 +36,11 @@ export const model = defineModel({
   sources: [
     "Lloyd, Freedman, Kaminsky and Andersen, Don't Settle for Eventual, SOSP 2011, sections 3 to 5",
   ],
+  recorded,
   configs: [
-    { file: 'MCCops.cfg', expect: ok(2845, 7567, 13) },
-    { file: 'MCCopsLiveness.cfg', expect: ok(2548, 15_965, 16) },
-    { file: 'MCCopsGt.cfg', expect: ok(26_176, 34_244, 16) },
+    'MCCops.cfg',
+    'MCCopsLiveness.cfg',
+    'MCCopsGt.cfg',
     { file: 'MCCopsDebugSequential.cfg', expect: { violation: 'DebugSequential', states: 9 } },
   ],
   mapping,

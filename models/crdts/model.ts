@@ -1,11 +1,12 @@
 /** The model of the CRDTs: configurations with TLC's results, the mapping, scopes and the required evidence. */
-import { defineModel, ok, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
+import { defineModel, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
 import { crdts } from '../../impl/crdts/crdts.ts';
 import { strongEventualConsistency } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedThree, refinedTypes, replayed, schema } from './scopes.ts';
 import { settings } from './settings.ts';
@@ -14,22 +15,22 @@ import { beginnings, clients, owners, settled } from './workload.ts';
 
 /** Deltas and garbage, each type, old backups, liveness; and what must be reachable. */
 const configs = [
-  { file: 'MCCrdtCore.cfg', expect: ok(2_110, 10_297, 13) },
-  { file: 'MCCrdtCoreGarbage.cfg', expect: ok(3_023, 12_887, 10) },
-  { file: 'MCDeltaBuffer.cfg', expect: ok(4_232, 20_139, 12) },
-  { file: 'MCCrdtCoreGCounter.cfg', expect: ok(404, 2_365, 10) },
-  { file: 'MCCrdtCorePnCounter.cfg', expect: ok(394, 2_281, 9) },
-  { file: 'MCCrdtCoreLwwRegister.cfg', expect: ok(1_340, 4_951, 7) },
-  { file: 'MCCrdtCoreMvRegister.cfg', expect: ok(388, 1_470, 8) },
-  { file: 'MCCrdtCoreMvRegisterLarge.cfg', expect: ok(1_358, 7_992, 10) },
-  { file: 'MCCrdtCoreOrSet.cfg', expect: ok(769, 2_891, 8) },
-  { file: 'MCCrdtCoreOrSetLarge.cfg', expect: ok(13_558, 106_239, 13) },
-  { file: 'MCCrdtCoreRga.cfg', expect: ok(1_790, 6_553, 8) },
-  { file: 'MCCrdtCoreBackup.cfg', expect: ok(4_117, 15_358, 14) },
-  { file: 'MCCrdtCoreBackupRgaLarge.cfg', expect: ok(4_223, 15_877, 14) },
-  { file: 'MCCrdtCoreLiveness.cfg', expect: ok(644, 4_337, 11) },
-  { file: 'MCCrdtCoreLivenessDelta.cfg', expect: ok(1_580, 13_169, 20) },
-  { file: 'MCCrdtCoreLivenessBackupLarge.cfg', expect: ok(4_636, 31_049, 17) },
+  'MCCrdtCore.cfg',
+  'MCCrdtCoreGarbage.cfg',
+  'MCDeltaBuffer.cfg',
+  'MCCrdtCoreGCounter.cfg',
+  'MCCrdtCorePnCounter.cfg',
+  'MCCrdtCoreLwwRegister.cfg',
+  'MCCrdtCoreMvRegister.cfg',
+  'MCCrdtCoreMvRegisterLarge.cfg',
+  'MCCrdtCoreOrSet.cfg',
+  'MCCrdtCoreOrSetLarge.cfg',
+  'MCCrdtCoreRga.cfg',
+  'MCCrdtCoreBackup.cfg',
+  'MCCrdtCoreBackupRgaLarge.cfg',
+  'MCCrdtCoreLiveness.cfg',
+  'MCCrdtCoreLivenessDelta.cfg',
+  'MCCrdtCoreLivenessBackupLarge.cfg',
   { file: 'MCCrdtCoreBrokenLivenessOneWay.cfg', expect: { violation: 'ConvergesProp' } },
   {
     file: 'MCCrdtCoreDebugInterleaving.cfg',
@@ -58,6 +59,7 @@ export const model = defineModel({
         'the fixed scope pings a silent peer, and messages list the elements of a set in order',
     },
   ],
+  recorded,
   configs,
   mapping,
   messageChecks: {},

@@ -1,5 +1,5 @@
 /** The datagram transport: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, defineSettings, ok, type Protocol, usualFaults } from 'lockstep/model';
+import { defineModel, defineSettings, type Protocol, usualFaults } from 'lockstep/model';
 import { type Limits, type Settings, settingsOf } from '../../impl/datagram-transport/options.ts';
 import type { Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';
@@ -15,6 +15,7 @@ import {
   roundTripProperty,
   stepPropertiesOf,
 } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { connection, constantsOf, drawSettings, replayed, settingsFor } from './scopes.ts';
 import { soak } from './soak.ts';
@@ -82,14 +83,15 @@ export const model = defineModel({
       change: 'the probe timeout follows a long round trip, and snapshots take turns with streams',
     },
   ],
+  recorded,
   configs: [
-    { file: config(''), expect: ok(1100, 1862, 20) },
-    { file: config('Probe'), expect: ok(388, 633, 15) },
-    { file: config('Credit'), expect: ok(2777, 4766, 25) },
-    { file: config('Snapshots'), expect: ok(578, 965, 19) },
-    { file: config('Crash'), expect: ok(4656, 7848, 25) },
-    { file: config('Liveness'), expect: ok(3049, 5184, 27) },
-    { file: 'MCMigration.cfg', expect: ok(271, 609, 15) },
+    config(''),
+    config('Probe'),
+    config('Credit'),
+    config('Snapshots'),
+    config('Crash'),
+    config('Liveness'),
+    'MCMigration.cfg',
     { file: config('DebugOvertaking'), expect: { violation: 'DebugOvertakingStream' } },
     { file: 'MCMigrationDebugMigrated.cfg', expect: { violation: 'DebugMigrated' } },
   ],

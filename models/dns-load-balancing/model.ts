@@ -1,5 +1,5 @@
 /** DNS load balancing: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import type { Enactor } from '../../impl/dns-load-balancing/enactor.ts';
 import type { Endpoint } from '../../impl/dns-load-balancing/endpoint.ts';
 import { settingsOf } from '../../impl/dns-load-balancing/options.ts';
@@ -10,6 +10,7 @@ import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { monotonicRecords, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { dispensable, refineScope, settings } from './scopes.ts';
 import { soak } from './soak.ts';
@@ -33,11 +34,12 @@ export const model = defineModel({
     'RFC 1794, DNS Support for Load Balancing',
     'RFC 8305, Happy Eyeballs Version 2',
   ],
+  recorded,
   configs: [
-    { file: 'MCDnsPlanEnactor.cfg', expect: ok(3026, 28_627, 27) },
-    { file: 'MCDnsPlanEnactorNames.cfg', expect: ok(3567, 26_801, 28) },
-    { file: 'MCDnsPlanEnactorLiveness.cfg', expect: ok(1184, 8675, 24) },
-    { file: 'MCDnsPlanEnactorRepair.cfg', expect: ok(611, 5502, 22) },
+    'MCDnsPlanEnactor.cfg',
+    'MCDnsPlanEnactorNames.cfg',
+    'MCDnsPlanEnactorLiveness.cfg',
+    'MCDnsPlanEnactorRepair.cfg',
     { file: 'MCDnsPlanEnactorDebugLateChange.cfg', expect: { violation: 'DebugLateChange' } },
     { file: 'MCDnsPlanEnactorDebugStaleCache.cfg', expect: { violation: 'DebugStaleCache' } },
   ],

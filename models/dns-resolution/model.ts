@@ -1,5 +1,5 @@
 /** Name resolution: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import { withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
@@ -11,6 +11,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
 import { queryProperties } from './query-properties.ts';
+import { recorded } from './recorded.ts';
 import { responseMapping } from './response-mapping.ts';
 import { scenarios } from './scenarios.ts';
 import {
@@ -41,21 +42,22 @@ export const model = defineModel({
     'RFC 8767, section 5',
   ],
   revisions: [{ change: 'a name without records gets NODATA if names below it exist' }],
+  recorded,
   configs: [
-    { file: 'MCDnsAges.cfg', expect: ok(4138, 25_577, 17) },
-    { file: 'MCDnsAgesSecondary.cfg', expect: ok(4965, 46_757, 17) },
-    { file: 'MCDnsResolutionLiveness.cfg', expect: ok(1314, 8583, 15) },
-    { file: 'MCDnsResolutionRefine.cfg', expect: ok(470, 1_566, 13) },
+    'MCDnsAges.cfg',
+    'MCDnsAgesSecondary.cfg',
+    'MCDnsResolutionLiveness.cfg',
+    'MCDnsResolutionRefine.cfg',
     { file: 'MCDnsResolutionDebugStale.cfg', expect: { violation: 'DebugStale' } },
-    { file: 'MCDnsLookup.cfg', expect: ok(238, 978, 10) },
-    { file: 'MCZoneTransfer.cfg', expect: ok(428, 2380, 13) },
-    { file: 'MCZoneTransferLiveness.cfg', expect: ok(428, 1952, 13) },
-    { file: 'MCRecordTypes.cfg', expect: ok(108, 1189, 6) },
-    { file: 'MCCnameChain.cfg', expect: ok(43, 215, 3) },
-    { file: 'MCDnsAgesShortTtl.cfg', expect: ok(1427, 8539, 15) },
-    { file: 'MCDnsResolutionShortTtl.cfg', expect: ok(2622, 9282, 18) },
-    { file: 'MCDnsResolutionZeroTtl.cfg', expect: ok(745, 2683, 15) },
-    { file: 'MCDnsResponses.cfg', expect: ok(18, 101, 4) },
+    'MCDnsLookup.cfg',
+    'MCZoneTransfer.cfg',
+    'MCZoneTransferLiveness.cfg',
+    'MCRecordTypes.cfg',
+    'MCCnameChain.cfg',
+    'MCDnsAgesShortTtl.cfg',
+    'MCDnsResolutionShortTtl.cfg',
+    'MCDnsResolutionZeroTtl.cfg',
+    'MCDnsResponses.cfg',
   ],
   mapping,
   mappings: [

@@ -1,5 +1,5 @@
 /** The model of the Dynamo store: configurations with TLC's results, mappings, scopes and the required evidence. */
-import { defineModel, ok, usualFaults, type World } from 'lockstep/model';
+import { defineModel, usualFaults, type World } from 'lockstep/model';
 import { mapsSorted } from '../lib/revisions.ts';
 import { antiEntropy } from './anti-entropy-mapping.ts';
 import { strongAndRegular } from './condition.ts';
@@ -9,6 +9,7 @@ import { merkleSync } from './merkle-mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
 import { rangeQuery } from './query-mapping.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
   kindMax,
@@ -52,20 +53,21 @@ export const model = defineModel({
     'Lynch and Shvartsman, Robust emulation of shared memory using dynamic quorum-acknowledged broadcasts, FTCS 1997',
   ],
   revisions: [mapsSorted],
+  recorded,
   configs: [
-    { file: 'MCDynamoQuorum.cfg', expect: ok(2597, 18_649, 20) },
-    { file: 'MCDynamoQuorumWriters.cfg', expect: ok(1522, 14_087, 19) },
-    { file: 'MCDynamoQuorumWeak.cfg', expect: ok(958, 13_958, 16) },
-    { file: 'MCDynamoQuorumLiveness.cfg', expect: ok(24, 182, 8) },
-    { file: 'MCRangeQuery.cfg', expect: ok(2445, 12_085, 11) },
-    { file: 'MCRangeQueryConcurrent.cfg', expect: ok(1157, 10_267, 14) },
-    { file: 'MCAsyncMerkleSync.cfg', expect: ok(1169, 43_957, 18) },
-    { file: 'MCMerkleSync.cfg', expect: ok(852, 7670, 21) },
-    { file: 'MCAntiEntropy.cfg', expect: ok(12_439, 144_614, 18) },
-    { file: 'MCTombstones.cfg', expect: ok(93, 3488, 11) },
-    { file: 'MCTombstonesLiveness.cfg', expect: ok(165, 6161, 11) },
-    { file: 'MCMerkleSyncLarge.cfg', expect: ok(63_252, 652_715, 30) },
-    { file: 'MCMerkleSyncLiveness.cfg', expect: ok(1664, 14_981, 21) },
+    'MCDynamoQuorum.cfg',
+    'MCDynamoQuorumWriters.cfg',
+    'MCDynamoQuorumWeak.cfg',
+    'MCDynamoQuorumLiveness.cfg',
+    'MCRangeQuery.cfg',
+    'MCRangeQueryConcurrent.cfg',
+    'MCAsyncMerkleSync.cfg',
+    'MCMerkleSync.cfg',
+    'MCAntiEntropy.cfg',
+    'MCTombstones.cfg',
+    'MCTombstonesLiveness.cfg',
+    'MCMerkleSyncLarge.cfg',
+    'MCMerkleSyncLiveness.cfg',
     {
       file: 'MCDynamoQuorumDebugSiblings.cfg',
       expect: { violation: 'DebugOneSibling', states: 5 },

@@ -1,5 +1,5 @@
 /** The model of the failure detectors: configurations with TLC's results, mappings, scopes and the required evidence. */
-import { defineModel, nodeNames, ok } from 'lockstep/model';
+import { defineModel, nodeNames } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
 import { detectorGuarantees } from './condition.ts';
 import { heartbeatMapping } from './heartbeat-mapping.ts';
@@ -7,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { probingIndirectly, returning, watching } from './scopes.ts';
 import { clock, clockFaults, incarnationBound, settings } from './settings.ts';
@@ -31,16 +32,17 @@ export const model = defineModel({
     'Chandra and Toueg, Unreliable failure detectors for reliable distributed systems, JACM 43, 1996',
     'Hayashibara, Defago, Yared and Katayama, The phi accrual failure detector, SRDS 2004',
   ],
+  recorded,
   configs: [
-    { file: 'MCHeartbeatDetector.cfg', expect: ok(464, 3112, 14) },
-    { file: 'MCSwim.cfg', expect: ok(1_531, 12_966, 14) },
-    { file: 'MCSwimRestarts.cfg', expect: ok(1_399, 7_199, 18) },
-    { file: 'MCSwimLeaves.cfg', expect: ok(3_003, 7_132, 27) },
-    { file: 'MCSwimLarge.cfg', expect: ok(27_795, 174_933, 23) },
-    { file: 'MCSwimLiveness.cfg', expect: ok(820, 3_307, 15) },
-    { file: 'MCSwimLivenessLeaves.cfg', expect: ok(441, 1147, 13) },
-    { file: 'MCRefutationWindow.cfg', expect: ok(1_206, 2_634, 19) },
-    { file: 'MCRefutationWindowNoPause.cfg', expect: ok(207, 401, 12) },
+    'MCHeartbeatDetector.cfg',
+    'MCSwim.cfg',
+    'MCSwimRestarts.cfg',
+    'MCSwimLeaves.cfg',
+    'MCSwimLarge.cfg',
+    'MCSwimLiveness.cfg',
+    'MCSwimLivenessLeaves.cfg',
+    'MCRefutationWindow.cfg',
+    'MCRefutationWindowNoPause.cfg',
     {
       file: 'MCHeartbeatDetectorDebugFalsePositive.cfg',
       expect: { violation: 'DebugFalsePositive', states: 3 },

@@ -1,11 +1,12 @@
 /** Fault isolation: what is checked, the expected results, and the evidence that a run must give. */
-import { defineModel, ok, usualFaults, type World } from 'lockstep/model';
+import { defineModel, usualFaults, type World } from 'lockstep/model';
 import type { Controller } from '../../impl/fault-isolation/controller.ts';
 import { cellsMapping } from './cells-mapping.ts';
 import { type Cluster, crashableIn, documented, fixed, protocolFor } from './cluster.ts';
 import { lesson } from './lesson.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timedFor } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { furtherScopes, migrationScope } from './refinement.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
@@ -37,13 +38,14 @@ export const model = defineModel({
     "MacCárthaigh, Workload isolation using shuffle-sharding, Amazon Builders' Library, 2019",
     'AWS, Reducing the Scope of Impact with Cell-Based Architecture, 2023',
   ],
+  recorded,
   configs: [
-    { file: 'MCCells.cfg', expect: ok(5169, 26_943, 30) },
-    { file: 'MCCellsTwoTenants.cfg', expect: ok(3_649, 10_495, 27) },
+    'MCCells.cfg',
+    'MCCellsTwoTenants.cfg',
     { file: 'MCCellsDebugDowntime.cfg', expect: { violation: 'DebugAlwaysServed' } },
-    { file: 'MCShuffleSharding.cfg', expect: ok(3_564, 40_665, 17) },
-    { file: 'MCShuffleShardingLiveness.cfg', expect: ok(535, 4_029, 12) },
-    { file: 'MCShuffleShardingChurn.cfg', expect: ok(893, 4_534, 14) },
+    'MCShuffleSharding.cfg',
+    'MCShuffleShardingLiveness.cfg',
+    'MCShuffleShardingChurn.cfg',
     { file: 'MCShuffleShardingDebugTwoPoisons.cfg', expect: { violation: 'DebugNoOutage' } },
   ],
   mapping: cellsMapping,

@@ -1,5 +1,5 @@
 /** HTTP caching: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, type LinkAssumption, ok, type Protocol } from 'lockstep/model';
+import { defineModel, type LinkAssumption, type Protocol } from 'lockstep/model';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
 import { withoutTimers } from '../lib/rewritten-effects.ts';
 import { invariants } from './cache-properties.ts';
@@ -15,6 +15,7 @@ import { mutants } from './mutants.ts';
 import { originScenarios } from './origin-scenarios.ts';
 import { sharedBrowser } from './projection.ts';
 import { proxyScenarios } from './proxy-scenarios.ts';
+import { recorded } from './recorded.ts';
 import { ruleScenarios } from './rule-scenarios.ts';
 import { scenarios } from './scenarios.ts';
 import { chain, settings } from './settings.ts';
@@ -54,18 +55,19 @@ export const model = defineModel({
     'Nottingham, RFC 5861: HTTP Cache-Control Extensions for Stale Content, 2010',
   ],
   files: { sources: ['../../impl/lib/http-fields/fields.ts'] },
+  recorded,
   configs: [
-    { file: 'MCHttpCache.cfg', expect: ok(7_176, 20_315, 12) },
-    { file: 'MCHttpCachePrivate.cfg', expect: ok(4_926, 13_403, 10) },
-    { file: 'MCHttpCachePrivateLarge.cfg', expect: ok(10_777, 33_860, 11) },
-    { file: 'MCHttpCacheBrowser.cfg', expect: ok(5_783, 20_197, 10) },
-    { file: 'MCHttpCacheBrowserLarge.cfg', expect: ok(8_609, 30_183, 10) },
-    { file: 'MCHttpCacheLiveness.cfg', expect: ok(5_665, 13_993, 11) },
+    'MCHttpCache.cfg',
+    'MCHttpCachePrivate.cfg',
+    'MCHttpCachePrivateLarge.cfg',
+    'MCHttpCacheBrowser.cfg',
+    'MCHttpCacheBrowserLarge.cfg',
+    'MCHttpCacheLiveness.cfg',
     { file: 'MCHttpCacheDebugServesOld.cfg', expect: { violation: 'DebugServesOld', states: 5 } },
     { file: 'MCHttpCacheDebugTooOld.cfg', expect: { violation: 'DebugTooOld', states: 7 } },
-    { file: 'MCCollapsedRequests.cfg', expect: ok(405, 5166, 7) },
-    { file: 'MCConditionalRequests.cfg', expect: ok(12, 9277, 3) },
-    { file: 'MCStoredFields.cfg', expect: ok(16, 9298, 5) },
+    'MCCollapsedRequests.cfg',
+    'MCConditionalRequests.cfg',
+    'MCStoredFields.cfg',
   ],
   mapping,
   mappings: [

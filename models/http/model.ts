@@ -1,5 +1,5 @@
 /** HTTP: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, type WorldOptions } from 'lockstep/model';
+import { defineModel, type WorldOptions } from 'lockstep/model';
 import { timeoutTimer } from '../../impl/http/client.ts';
 import { http } from '../../impl/http/http.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
@@ -10,6 +10,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { preconditionMapping } from './precondition-mapping.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { resourcesOfEitherKind } from './resources.ts';
 import { scenarios } from './scenarios.ts';
 import { clients, documented, server } from './scope.ts';
@@ -40,14 +41,15 @@ export const model = defineModel({
     'RFC 9113, HTTP/2, section 6.8',
   ],
   revisions: [timeoutTimerRenamed],
+  recorded,
   configs: [
-    { file: 'MCHttpConnection.cfg', expect: ok(8_414, 47_194, 17) },
-    { file: 'MCHttpConnectionCrash.cfg', expect: ok(2_402, 15_324, 15) },
-    { file: 'MCHttpConnectionTwo.cfg', expect: ok(3_895, 14_095, 14) },
-    { file: 'MCHttpConnectionLifecycle.cfg', expect: ok(562, 1_259, 14) },
-    { file: 'MCRequestFraming.cfg', expect: ok(902, 1_191, 5) },
-    { file: 'MCRequestFramingStrictOrigin.cfg', expect: ok(4_327, 5_761, 5) },
-    { file: 'MCHttpConnectionLiveness.cfg', expect: ok(294, 1_751, 11) },
+    'MCHttpConnection.cfg',
+    'MCHttpConnectionCrash.cfg',
+    'MCHttpConnectionTwo.cfg',
+    'MCHttpConnectionLifecycle.cfg',
+    'MCRequestFraming.cfg',
+    'MCRequestFramingStrictOrigin.cfg',
+    'MCHttpConnectionLiveness.cfg',
     {
       file: 'MCHttpConnectionDebugTwoCopies.cfg',
       expect: { violation: 'DebugTwoCopies', states: 5 },
@@ -56,7 +58,7 @@ export const model = defineModel({
       file: 'MCHttpConnectionDebugUnknownButDone.cfg',
       expect: { violation: 'DebugUnknownButDone', states: 5 },
     },
-    { file: 'MCPreconditions.cfg', expect: ok(16, 19_320, 6) },
+    'MCPreconditions.cfg',
     { file: 'MCPreconditionsBrokenWeak.cfg', expect: { violation: 'MatchProtectsInv' } },
   ],
   mapping,

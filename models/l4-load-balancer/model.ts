@@ -4,7 +4,6 @@ import {
   defineSettings,
   type Effect,
   nodeNames,
-  ok,
   type Protocol,
   similarNames,
   usualFaults,
@@ -16,6 +15,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { oneBackendEach, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clients, cluster, constantsOf, crashesMax, drawSettings, replayed } from './scopes.ts';
 import { soak } from './soak.ts';
@@ -83,12 +83,13 @@ export const model = defineModel({
     'RFC 2992, Analysis of an Equal-Cost Multi-Path Algorithm',
   ],
   revisions: [{ change: 'health checks count in rounds, and only above a panic threshold' }],
+  recorded,
   configs: [
-    { file: config(''), expect: ok(1233, 16_462, 20) },
-    { file: config('Routes'), expect: ok(2008, 28_049, 19) },
-    { file: config('DaisyChain'), expect: ok(464, 5303, 18) },
-    { file: config('Flood'), expect: ok(619, 7467, 19) },
-    { file: config('Liveness'), expect: ok(436, 4005, 14) },
+    config(''),
+    config('Routes'),
+    config('DaisyChain'),
+    config('Flood'),
+    config('Liveness'),
     { file: config('BrokenBothChange'), expect: resets },
     { file: config('BrokenOutdatedBalancer'), expect: resets },
     { file: config('DebugDaisyChain'), expect: { violation: 'DebugDaisyChain' } },

@@ -1,5 +1,5 @@
 /** A cache with leases: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, freeClients, ok, usualFaults } from 'lockstep/model';
+import { defineModel, freeClients, usualFaults } from 'lockstep/model';
 import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
 import { daemonMapping } from './daemon-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -7,6 +7,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { cache, database } from './nodes.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { regularRegister } from './regular-register.ts';
 import { scenarios } from './scenarios.ts';
 import { keysOf, settings } from './settings.ts';
@@ -31,13 +32,14 @@ export const model = defineModel({
   topic: 'Caching',
   book: ['20.3'],
   sources: ['Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, sections 3.2.1 and 4.1'],
+  recorded,
   configs: [
-    { file: 'MCLeaseCache.cfg', expect: ok(4_170, 22_532, 16) },
-    { file: 'MCLeaseCacheLiveness.cfg', expect: ok(739, 3_140, 13) },
+    'MCLeaseCache.cfg',
+    'MCLeaseCacheLiveness.cfg',
     { file: 'MCLeaseCacheDebugBehind.cfg', expect: { violation: 'DebugBehind', states: 5 } },
     { file: 'MCLeaseCacheDebugTooLate.cfg', expect: { violation: 'DebugTooLate', states: 5 } },
-    { file: 'MCInvalidationDaemon.cfg', expect: ok(144, 697, 11) },
-    { file: 'MCDaemonTimer.cfg', expect: ok(54, 300, 9) },
+    'MCInvalidationDaemon.cfg',
+    'MCDaemonTimer.cfg',
   ],
   mapping,
   mappings: [

@@ -1,10 +1,11 @@
 /** Links: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { perfectLinks, settled } from './deliveries.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { delayTicks, invariants, stepProperties, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedAttacked, refinedCrash, replayed, running, settings } from './scopes.ts';
 import { soak } from './soak.ts';
@@ -17,13 +18,14 @@ export const model = defineModel({
   sources: [
     'Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011, section 2.4',
   ],
+  recorded,
   configs: [
-    { file: 'MCFairLossLink.cfg', expect: ok(16, 65, 7) },
+    'MCFairLossLink.cfg',
     { file: 'MCFairLossLinkDebugSentOnce.cfg', expect: { violation: 'DebugSentOnceArrives' } },
-    { file: 'MCStubbornLink.cfg', expect: ok(64, 401, 8) },
-    { file: 'MCPerfectLink.cfg', expect: ok(631, 1_554, 12) },
-    { file: 'MCPerfectLinkLiveness.cfg', expect: ok(444, 937, 9) },
-    { file: 'MCPerfectLinkLivenessNoCrash.cfg', expect: ok(71, 101, 7) },
+    'MCStubbornLink.cfg',
+    'MCPerfectLink.cfg',
+    'MCPerfectLinkLiveness.cfg',
+    'MCPerfectLinkLivenessNoCrash.cfg',
     {
       file: 'MCPerfectLinkBrokenVolatile.cfg',
       expect: { violation: 'DeliveredGrowsProp', states: 4 },
@@ -33,7 +35,7 @@ export const model = defineModel({
       file: 'MCPerfectLinkDebugNothingLost.cfg',
       expect: { violation: 'DebugNothingLost', states: 3 },
     },
-    { file: 'MCAuthenticatedLink.cfg', expect: ok(117, 253, 9) },
+    'MCAuthenticatedLink.cfg',
   ],
   mapping,
   mappings: [{ mapping: stubbornMapping, config: 'MCStubbornLinkReplay.cfg' }],

@@ -1,5 +1,5 @@
 /** Live migration: the configurations, mapping, scopes and minimum evidence of its verification. */
-import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
+import { defineModel, kv, usualFaults } from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
 import { comparisonScenarios } from './comparison-scenarios.ts';
@@ -10,6 +10,7 @@ import { mutants } from './mutants.ts';
 import { optionScenarios } from './option-scenarios.ts';
 import { servers } from './projection.ts';
 import { invariants, storeProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
@@ -33,20 +34,21 @@ export const model = defineModel({
     'Shopify, Ghostferry: Technical Overview',
   ],
   revisions: [{ change: 'the fixed scope compares fingerprints, and messages list keys in order' }],
+  recorded,
   configs: [
-    { file: 'MCOrderedMigration.cfg', expect: ok(1528, 5983, 23) },
-    { file: 'MCOrderedMigrationBack.cfg', expect: ok(5684, 28_077, 30) },
-    { file: 'MCOrderedMigrationBackLarge.cfg', expect: ok(40_784, 218_493, 32) },
-    { file: 'MCOrderedMigrationKeysLarge.cfg', expect: ok(78_328, 638_257, 29) },
-    { file: 'MCOrderedMigrationLiveness.cfg', expect: ok(1528, 5983, 23) },
-    { file: 'MCOrderedMigrationLag.cfg', expect: ok(1504, 5887, 23) },
-    { file: 'MCOrderedMigrationLagBack.cfg', expect: ok(5532, 27_333, 30) },
-    { file: 'MCOrderedMigrationCompare.cfg', expect: ok(616, 2083, 18) },
+    'MCOrderedMigration.cfg',
+    'MCOrderedMigrationBack.cfg',
+    'MCOrderedMigrationBackLarge.cfg',
+    'MCOrderedMigrationKeysLarge.cfg',
+    'MCOrderedMigrationLiveness.cfg',
+    'MCOrderedMigrationLag.cfg',
+    'MCOrderedMigrationLagBack.cfg',
+    'MCOrderedMigrationCompare.cfg',
     {
       file: 'MCOrderedMigrationDebugMismatch.cfg',
       expect: { violation: 'NoFalseAlarmInv', states: 11 },
     },
-    { file: 'MCDualWrite.cfg', expect: ok(3, 3, 3) },
+    'MCDualWrite.cfg',
     {
       file: 'MCOrderedMigrationDebugClosed.cfg',
       expect: { violation: 'DebugAlwaysServed', states: 14 },

@@ -1,5 +1,5 @@
 /** The load balancer: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, type LinkAssumption, ok, usualFaults } from 'lockstep/model';
+import { defineModel, type LinkAssumption, usualFaults } from 'lockstep/model';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { served } from './condition.ts';
 import { deregistering, deregistrationMapping } from './deregistration-mapping.ts';
@@ -8,6 +8,7 @@ import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepPropertiesOf, timedOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
   checked,
@@ -52,17 +53,18 @@ export const model = defineModel({
     'Envoy, Outlier detection and Panic threshold',
   ],
   revisions: [timeoutTimerRenamed],
+  recorded,
   configs: [
-    { file: 'MCLoadBalancer.cfg', expect: ok(1536, 12_273, 15) },
-    { file: 'MCLoadBalancerLarge.cfg', expect: ok(24_379, 247_326, 23) },
-    { file: 'MCLoadBalancerRemoval.cfg', expect: ok(570, 4130, 20) },
-    { file: 'MCLoadBalancerHealth.cfg', expect: ok(140, 989, 13) },
-    { file: 'MCLoadBalancerLiveness.cfg', expect: ok(411, 1660, 13) },
-    { file: 'MCLoadBalancerHealthLiveness.cfg', expect: ok(6, 10, 4) },
-    { file: 'MCDeregistration.cfg', expect: ok(196, 557, 8) },
-    { file: 'MCBackendViews.cfg', expect: ok(1584, 44_209, 9) },
-    { file: 'MCBackendViewsCounters.cfg', expect: ok(126, 1441, 12) },
-    { file: 'MCHerd.cfg', expect: ok(215, 858, 7) },
+    'MCLoadBalancer.cfg',
+    'MCLoadBalancerLarge.cfg',
+    'MCLoadBalancerRemoval.cfg',
+    'MCLoadBalancerHealth.cfg',
+    'MCLoadBalancerLiveness.cfg',
+    'MCLoadBalancerHealthLiveness.cfg',
+    'MCDeregistration.cfg',
+    'MCBackendViews.cfg',
+    'MCBackendViewsCounters.cfg',
+    'MCHerd.cfg',
     { file: 'MCLoadBalancerDebugDrained.cfg', expect: { violation: 'DebugDrained', states: 6 } },
     { file: 'MCLoadBalancerDebugDoneLate.cfg', expect: { violation: 'DebugDoneLate', states: 4 } },
   ],

@@ -1,5 +1,5 @@
 /** The local cache: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { defaultTuning } from '../../impl/local-cache/options.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
@@ -8,6 +8,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepPropertiesOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { counting, link, registered, replayed, settings, setupOf } from './scopes.ts';
@@ -27,16 +28,17 @@ export const model = defineModel({
     timeoutTimerRenamed,
     { change: 'a write in flight is revalidated once it has expired or was invalidated' },
   ],
+  recorded,
   configs: [
-    { file: 'MCFreshness.cfg', expect: ok(1588, 5800, 12) },
-    { file: 'MCFreshnessLarge.cfg', expect: ok(29_068, 147_456, 18) },
-    { file: 'MCFreshnessAside.cfg', expect: ok(1338, 5023, 12) },
-    { file: 'MCFreshnessBack.cfg', expect: ok(275, 700, 10) },
-    { file: 'MCFreshnessTime.cfg', expect: ok(1242, 4111, 13) },
-    { file: 'MCFreshnessLru.cfg', expect: ok(298, 1156, 10) },
-    { file: 'MCFreshnessJitter.cfg', expect: ok(340, 1030, 12) },
+    'MCFreshness.cfg',
+    'MCFreshnessLarge.cfg',
+    'MCFreshnessAside.cfg',
+    'MCFreshnessBack.cfg',
+    'MCFreshnessTime.cfg',
+    'MCFreshnessLru.cfg',
+    'MCFreshnessJitter.cfg',
     { file: 'MCFreshnessDebugStale.cfg', expect: { violation: 'DebugStale' } },
-    { file: 'MCLocalCache.cfg', expect: ok(679, 3703, 11) },
+    'MCLocalCache.cfg',
   ],
   mapping,
   invariants,

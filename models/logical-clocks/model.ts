@@ -1,11 +1,12 @@
 /** The model of Lamport's lock: configurations with TLC's results, mappings, scopes and the required evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { lockByTickets } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { linkMapping } from './link-mapping.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { driftMax, pair, three, trio } from './scopes.ts';
@@ -22,15 +23,16 @@ export const model = defineModel({
     'Mattern, Virtual Time and Global States of Distributed Systems, 1989',
     'Kulkarni et al., Logical Physical Clocks, OPODIS 2014',
   ],
+  recorded,
   configs: [
-    { file: 'MCLamportMutex.cfg', expect: ok(1832, 7561, 21) },
-    { file: 'MCLamportMutexLiveness.cfg', expect: ok(96, 326, 16) },
-    { file: 'MCLamportMutexRefine.cfg', expect: ok(131, 511, 11) },
-    { file: 'MCLamportMutexThreeLarge.cfg', expect: ok(47_906, 267_218, 25) },
-    { file: 'MCOrderedLink.cfg', expect: ok(91, 937, 14) },
-    { file: 'MCVectorClock.cfg', expect: ok(425, 2258, 7) },
-    { file: 'MCHybridClock.cfg', expect: ok(947, 5871, 12) },
-    { file: 'MCHybridClockFaulty.cfg', expect: ok(2349, 22_154, 12) },
+    'MCLamportMutex.cfg',
+    'MCLamportMutexLiveness.cfg',
+    'MCLamportMutexRefine.cfg',
+    'MCLamportMutexThreeLarge.cfg',
+    'MCOrderedLink.cfg',
+    'MCVectorClock.cfg',
+    'MCHybridClock.cfg',
+    'MCHybridClockFaulty.cfg',
     {
       file: 'MCLamportMutexDebugFirstMustWait.cfg',
       expect: { violation: 'DebugFirstMustWait', states: 2 },

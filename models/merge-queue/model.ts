@@ -1,5 +1,5 @@
 /** The merge queue: what is checked, the expected results, and the evidence that a run must give. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import type { Queue } from '../../impl/merge-queue/builds.ts';
 import { greenMain } from './condition.ts';
 import { refine, refineAlso } from './exhaustive.ts';
@@ -7,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, fixed, settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -23,11 +24,12 @@ export const model = defineModel({
     'Zuul, Project Gating',
   ],
   revisions: [{ change: 'a repeated page causes no fetch, and a run that keeps timing out fails' }],
+  recorded,
   configs: [
-    { file: 'MCMergeQueue.cfg', expect: ok(579, 1577, 30) },
-    { file: 'MCMergeQueueReview.cfg', expect: ok(1955, 5104, 19) },
-    { file: 'MCMergeQueueFlaky.cfg', expect: ok(325, 1072, 17) },
-    { file: 'MCMergeQueueLiveness.cfg', expect: ok(559, 1327, 25) },
+    'MCMergeQueue.cfg',
+    'MCMergeQueueReview.cfg',
+    'MCMergeQueueFlaky.cfg',
+    'MCMergeQueueLiveness.cfg',
     { file: 'MCMergeQueueDebugSpeculation.cfg', expect: { violation: 'DebugSpeculation' } },
     { file: 'MCMergeQueueDebugCrashAfterPush.cfg', expect: { violation: 'DebugCrashAfterPush' } },
     { file: 'MCMergeQueueBrokenFalsePass.cfg', expect: { violation: 'MainAlwaysGreenInv' } },

@@ -1,5 +1,5 @@
 /** The message broker: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { atLeastOnce, settled } from './condition.ts';
 import { fairMapping } from './fair-mapping.ts';
 import { groupMapping } from './group-mapping.ts';
@@ -7,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
   billing,
@@ -46,22 +47,23 @@ export const model = defineModel({
     'Yanacek, Avoiding insurmountable queue backlogs, Amazon Builders Library',
     'Shreedhar and Varghese, Efficient Fair Queueing using Deficit Round Robin, SIGCOMM 1995',
   ],
+  recorded,
   configs: [
-    { file: 'MCMessageBroker.cfg', expect: ok(394, 2_148, 15) },
-    { file: 'MCMessageBrokerRedrive.cfg', expect: ok(664, 3_509, 17) },
-    { file: 'MCMessageBrokerLiveness.cfg', expect: ok(275, 1_313, 15) },
+    'MCMessageBroker.cfg',
+    'MCMessageBrokerRedrive.cfg',
+    'MCMessageBrokerLiveness.cfg',
     { file: 'MCMessageBrokerDebugOnce.cfg', expect: { violation: 'DebugOnce', states: 7 } },
     {
       file: 'MCMessageBrokerDebugDeadUndone.cfg',
       expect: { violation: 'DebugDeadUndone', states: 7 },
     },
-    { file: 'MCFairBroker.cfg', expect: ok(3612, 21_293, 21) },
-    { file: 'MCFairBrokerLiveness.cfg', expect: ok(728, 3294, 18) },
+    'MCFairBroker.cfg',
+    'MCFairBrokerLiveness.cfg',
     { file: 'MCFairBrokerBrokenPriority.cfg', expect: { violation: 'NoStarvationProp' } },
     { file: 'MCFairBrokerDebugOneRound.cfg', expect: { violation: 'DebugOneRound', states: 12 } },
-    { file: 'MCConsumerGroup.cfg', expect: ok(13_717, 32_833, 27) },
-    { file: 'MCConsumerGroupLarge.cfg', expect: ok(25_288, 58_561, 29) },
-    { file: 'MCConsumerGroupLiveness.cfg', expect: ok(5228, 12_121, 23) },
+    'MCConsumerGroup.cfg',
+    'MCConsumerGroupLarge.cfg',
+    'MCConsumerGroupLiveness.cfg',
     { file: 'MCConsumerGroupDebugTwice.cfg', expect: { violation: 'DebugConsumedOnce' } },
   ],
   mapping,

@@ -4,7 +4,6 @@ import {
   kv,
   minoritiesOf,
   nodeNames,
-  ok,
   type RefineScopeDefinition,
   usualFaults,
 } from 'lockstep/model';
@@ -13,6 +12,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clients, settings } from './settings.ts';
 import { soak, timeouts } from './soak.ts';
@@ -47,11 +47,12 @@ export const model = defineModel({
     'Lamport, Paxos Made Simple, 2001, section 3',
     'Chandra, Griesemer and Redstone, Paxos Made Live, 2007',
   ],
+  recorded,
   configs: [
-    { file: 'MCMultiPaxos.cfg', expect: ok(488, 1_829, 16) },
-    { file: 'MCMultiPaxosSlots.cfg', expect: ok(477, 834, 19) },
-    { file: 'MCMultiPaxosLiveness.cfg', expect: ok(477, 834, 19) },
-    { file: 'MCMultiPaxosLarge.cfg', expect: ok(29_811, 150_950, 29) },
+    'MCMultiPaxos.cfg',
+    'MCMultiPaxosSlots.cfg',
+    'MCMultiPaxosLiveness.cfg',
+    'MCMultiPaxosLarge.cfg',
     { file: 'MCMultiPaxosBrokenNoLeader.cfg', expect: { violation: 'EveryCommandLearnedProp' } },
     { file: 'MCMultiPaxosDebugNoop.cfg', expect: { violation: 'DebugNoNoop', states: 11 } },
   ],

@@ -1,5 +1,5 @@
 /** A Spanner-style store: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import { newsql } from '../../impl/newsql/newsql.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { settled, strictlySerializable } from './condition.ts';
@@ -9,6 +9,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariantsOf, isClient, stepProperties } from './properties.ts';
 import { restTicks } from './quiescence.ts';
+import { recorded } from './recorded.ts';
 import { furtherScopes, twoShards } from './refinement.ts';
 import { scenarios } from './scenarios.ts';
 import { settings, survivedBy } from './settings.ts';
@@ -34,11 +35,12 @@ export const model = defineModel({
     'Taft et al., CockroachDB: The Resilient Geo-Distributed SQL Database, SIGMOD 2020',
   ],
   revisions: [{ change: 'a stale read is retried as a strong one' }],
+  recorded,
   configs: [
-    { file: 'MCNewSql.cfg', expect: ok(4_171, 22_644, 13) },
-    { file: 'MCNewSqlWriteSkew.cfg', expect: ok(1470, 7114, 16) },
-    { file: 'MCNewSqlIncrements.cfg', expect: ok(321, 1397, 12) },
-    { file: 'MCNewSqlTwoWriters.cfg', expect: ok(1782, 7739, 12) },
+    'MCNewSql.cfg',
+    'MCNewSqlWriteSkew.cfg',
+    'MCNewSqlIncrements.cfg',
+    'MCNewSqlTwoWriters.cfg',
     { file: 'MCNewSqlDebugInDoubt.cfg', expect: { violation: 'DebugInDoubt' } },
     { file: 'MCNewSqlDebugReadPassesWriter.cfg', expect: { violation: 'DebugReadPassesWriter' } },
     { file: 'MCNewSqlBrokenSkew.cfg', expect: { violation: 'RefinesStrictSerializability' } },

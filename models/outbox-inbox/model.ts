@@ -1,10 +1,11 @@
 /** Outbox and inbox: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { exactlyOnce, settled } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { propertiesOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
   fixed,
@@ -38,13 +39,14 @@ export const model = defineModel({
     'Dudycz, How Postgres sequences issues can impact your messaging guarantees, 2022',
     'Helland, Life beyond Distributed Transactions, CIDR 2007',
   ],
+  recorded,
   configs: [
-    { file: 'MCExactlyOnce.cfg', expect: ok(289, 1497, 9) },
-    { file: 'MCOutboxInbox.cfg', expect: ok(953, 5_882, 17) },
-    { file: 'MCOutboxInboxLarge.cfg', expect: ok(7608, 58_674, 22) },
-    { file: 'MCOutboxInboxTail.cfg', expect: ok(653, 4447, 17) },
-    { file: 'MCOutboxInboxTailLiveness.cfg', expect: ok(170, 839, 12) },
-    { file: 'MCOutboxInboxLiveness.cfg', expect: ok(207, 950, 12) },
+    'MCExactlyOnce.cfg',
+    'MCOutboxInbox.cfg',
+    'MCOutboxInboxLarge.cfg',
+    'MCOutboxInboxTail.cfg',
+    'MCOutboxInboxTailLiveness.cfg',
+    'MCOutboxInboxLiveness.cfg',
     { file: 'MCOutboxInboxBrokenForgotten.cfg', expect: { violation: 'NoLossProp' } },
     { file: 'MCOutboxInboxDebugGap.cfg', expect: { violation: 'DebugGap', states: 5 } },
     { file: 'MCOutboxInboxDebugReturn.cfg', expect: { violation: 'DebugReturn', states: 9 } },

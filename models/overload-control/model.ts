@@ -1,5 +1,5 @@
 /** Overload control: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok } from 'lockstep/model';
+import { defineModel } from 'lockstep/model';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { backpressureMapping } from './backpressure-mapping.ts';
 import { timelyAndAccurate } from './condition.ts';
@@ -7,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, link, replayed, type Setup, stagesWith } from './scopes.ts';
@@ -37,16 +38,17 @@ export const model = defineModel({
     'Cho et al., Overload control for µs-scale RPCs with Breakwater, OSDI 2020',
   ],
   revisions: [timeoutTimerRenamed],
+  recorded,
   configs: [
-    { file: 'MCLoadShedding.cfg', expect: ok(7156, 36_592, 18) },
-    { file: 'MCLoadSheddingLarge.cfg', expect: ok(47_644, 294_145, 22) },
-    { file: 'MCLoadSheddingLiveness.cfg', expect: ok(421, 1638, 12) },
-    { file: 'MCLoadSheddingCalm.cfg', expect: ok(1032, 3265, 16) },
-    { file: 'MCBackpressure.cfg', expect: ok(857, 3087, 14) },
-    { file: 'MCBackpressureLarge.cfg', expect: ok(22_875, 130_096, 27) },
-    { file: 'MCBackpressureLiveness.cfg', expect: ok(1075, 2620, 27) },
-    { file: 'MCBackpressureLivenessLarge.cfg', expect: ok(17_967, 58_536, 40) },
-    { file: 'MCGoodput.cfg', expect: ok(4664, 13_993, 13) },
+    'MCLoadShedding.cfg',
+    'MCLoadSheddingLarge.cfg',
+    'MCLoadSheddingLiveness.cfg',
+    'MCLoadSheddingCalm.cfg',
+    'MCBackpressure.cfg',
+    'MCBackpressureLarge.cfg',
+    'MCBackpressureLiveness.cfg',
+    'MCBackpressureLivenessLarge.cfg',
+    'MCGoodput.cfg',
     {
       file: 'MCLoadSheddingDebugOldestFirst.cfg',
       expect: { violation: 'DebugOldestFirst', states: 7 },

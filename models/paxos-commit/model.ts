@@ -1,5 +1,5 @@
 /** The model of Paxos Commit: configurations, scopes and required evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import type { Transaction } from '../../impl/paxos-commit/message.ts';
 import { paxosCommit } from '../../impl/paxos-commit/paxos-commit.ts';
 import { decision } from '../two-phase-commit/workload.ts';
@@ -7,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { dispensable, settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -45,11 +46,11 @@ const refinedQuorum: Transaction = {
 };
 
 const configs = [
-  { file: 'MCPaxosCommit.cfg', expect: ok(9_061, 40_652, 21) },
-  { file: 'MCPaxosCommitLiveness.cfg', expect: ok(2_201, 6_699, 16) },
-  { file: 'MCPaxosCommitReplayLiveness.cfg', expect: ok(2_201, 6_699, 16) },
-  { file: 'MCPaxosCommitBallotsLarge.cfg', expect: ok(20_035, 73_329, 24) },
-  { file: 'MCPaxosCommitLivenessLarge.cfg', expect: ok(42_529, 190_605, 21) },
+  'MCPaxosCommit.cfg',
+  'MCPaxosCommitLiveness.cfg',
+  'MCPaxosCommitReplayLiveness.cfg',
+  'MCPaxosCommitBallotsLarge.cfg',
+  'MCPaxosCommitLivenessLarge.cfg',
   { file: 'MCPaxosCommitDebugCommitted.cfg', expect: { violation: 'DebugCommitted', states: 9 } },
   {
     file: 'MCPaxosCommitDebugCommitAfterTakeover.cfg',
@@ -69,6 +70,7 @@ export const model = defineModel({
   book: ['12.3'],
   sources: ['Gray and Lamport, Consensus on Transaction Commit, ACM TODS 31(1), 2006'],
   revisions: [{ change: 'the timer of a missing vote is named `vote`', timers: { doubt: 'vote' } }],
+  recorded,
   configs,
   mapping: mappingFor([replayed, refined, refinedPair, refinedQuorum]),
   invariants,

@@ -1,5 +1,5 @@
 /** The model of single-decree Paxos and of the CASPaxos store: configurations, scopes and required evidence. */
-import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
+import { defineModel, kv, minoritiesOf, usualFaults } from 'lockstep/model';
 import { paxos } from '../../impl/paxos/paxos.ts';
 import { collectorInvariants, collectorSteps, collectorTimed } from './collector-properties.ts';
 import { collectorScenarios } from './collector-scenarios.ts';
@@ -8,6 +8,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { optionScenarios } from './option-scenarios.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { removalMapping } from './removal-mapping.ts';
 import { removalScenarios } from './removal-scenarios.ts';
 import { retryMapping } from './retry-mapping.ts';
@@ -37,25 +38,26 @@ export const model = defineModel({
     'Rystsov, CASPaxos: Replicated State Machines without logs, 2018',
     'Howard, Malkhi and Spiegelman, Flexible Paxos: Quorum intersection revisited, 2016',
   ],
+  recorded,
   configs: [
-    { file: 'MCVoting.cfg', expect: ok(686, 3_717, 16) },
-    { file: 'MCPaxos.cfg', expect: ok(443, 2_533, 17) },
-    { file: 'MCPaxosLiveness.cfg', expect: ok(1_681, 9_218, 17) },
-    { file: 'MCCasPaxos.cfg', expect: ok(5_403, 27_134, 24) },
-    { file: 'MCCasPaxosThree.cfg', expect: ok(10_059, 59_556, 25) },
-    { file: 'MCCasPaxosFlexible.cfg', expect: ok(801, 4_635, 21) },
-    { file: 'MCPaxosLarge.cfg', expect: ok(17_153, 101_627, 25) },
-    { file: 'MCCasPaxosLarge.cfg', expect: ok(125_313, 767_671, 32) },
+    'MCVoting.cfg',
+    'MCPaxos.cfg',
+    'MCPaxosLiveness.cfg',
+    'MCCasPaxos.cfg',
+    'MCCasPaxosThree.cfg',
+    'MCCasPaxosFlexible.cfg',
+    'MCPaxosLarge.cfg',
+    'MCCasPaxosLarge.cfg',
     { file: 'MCCasPaxosDebugHelp.cfg', expect: { violation: 'DebugNoHelp', states: 11 } },
     { file: 'MCPaxosBrokenNoQuorum.cfg', expect: { violation: 'TerminationProp' } },
     { file: 'MCPaxosBrokenOutbid.cfg', expect: { violation: 'TerminationProp' } },
-    { file: 'MCCasPaxosLiveness.cfg', expect: ok(1_427, 4_069, 21) },
+    'MCCasPaxosLiveness.cfg',
     { file: 'MCCasPaxosBrokenWaitFree.cfg', expect: { violation: 'WaitFreeProp' } },
-    { file: 'MCRemoval.cfg', expect: ok(982, 5_598, 13) },
+    'MCRemoval.cfg',
     { file: 'MCRemovalDebugAbsent.cfg', expect: { violation: 'DebugNeverAbsent', states: 6 } },
-    { file: 'MCContention.cfg', expect: ok(740, 841, 166) },
-    { file: 'MCContentionSlow.cfg', expect: ok(19_532, 30_807, 172) },
-    { file: 'MCContentionThreeLarge.cfg', expect: ok(75_549, 97_650, 361) },
+    'MCContention.cfg',
+    'MCContentionSlow.cfg',
+    'MCContentionThreeLarge.cfg',
   ],
   mapping,
   mappings: [

@@ -1,5 +1,5 @@
 /** Primary-backup replication: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, nodeNames, ok, usualFaults, type World } from 'lockstep/model';
+import { defineModel, nodeNames, usualFaults, type World } from 'lockstep/model';
 import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
 import { lengthOf } from '../../impl/primary-backup/log.ts';
 import {
@@ -18,6 +18,7 @@ import { optionScenarios } from './option-scenarios.ts';
 import { placementMapping, placementScope, withPlacer } from './placement-mapping.ts';
 import { placementScenarios } from './placement-scenarios.ts';
 import { diskProperties, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { replicaScenarios } from './replica-scenarios.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
@@ -71,22 +72,23 @@ export const model = defineModel({
   revisions: [
     { change: 'the fixed scope registers its disks, and repeats a fence only after a timeout' },
   ],
+  recorded,
   configs: [
-    { file: 'MCPrimaryBackup.cfg', expect: ok(1531, 4262, 16) },
-    { file: 'MCPrimaryBackupTwice.cfg', expect: ok(6788, 16_145, 23) },
-    { file: 'MCPrimaryBackupLarge.cfg', expect: ok(79_073, 225_387, 26) },
-    { file: 'MCPrimaryBackupSynchronous.cfg', expect: ok(1352, 3740, 16) },
-    { file: 'MCPrimaryBackupAsynchronous.cfg', expect: ok(2179, 6722, 16) },
-    { file: 'MCPrimaryBackupLiveness.cfg', expect: ok(463, 971, 14) },
-    { file: 'MCPrimaryBackupInSync.cfg', expect: ok(10_127, 30_384, 20) },
-    { file: 'MCPrimaryBackupReassign.cfg', expect: ok(26_540, 88_047, 20), thoroughOnly: true },
-    { file: 'MCPrimaryBackupInSyncLarge.cfg', expect: ok(69_467, 176_358, 27) },
-    { file: 'MCLostDisk.cfg', expect: ok(12_122, 67_214, 22) },
-    { file: 'MCLostDiskPrimary.cfg', expect: ok(8471, 46_642, 22) },
-    { file: 'MCLostDiskTwice.cfg', expect: ok(871, 5941, 15) },
-    { file: 'MCCheckQuorum.cfg', expect: ok(2058, 20_344, 21) },
-    { file: 'MCPlacementZones.cfg', expect: ok(138, 876, 5) },
-    { file: 'MCPlacementZonesLiveness.cfg', expect: ok(52, 121, 4) },
+    'MCPrimaryBackup.cfg',
+    'MCPrimaryBackupTwice.cfg',
+    'MCPrimaryBackupLarge.cfg',
+    'MCPrimaryBackupSynchronous.cfg',
+    'MCPrimaryBackupAsynchronous.cfg',
+    'MCPrimaryBackupLiveness.cfg',
+    'MCPrimaryBackupInSync.cfg',
+    { file: 'MCPrimaryBackupReassign.cfg', thoroughOnly: true },
+    'MCPrimaryBackupInSyncLarge.cfg',
+    'MCLostDisk.cfg',
+    'MCLostDiskPrimary.cfg',
+    'MCLostDiskTwice.cfg',
+    'MCCheckQuorum.cfg',
+    'MCPlacementZones.cfg',
+    'MCPlacementZonesLiveness.cfg',
     {
       file: 'MCPrimaryBackupDebugAsynchronous.cfg',
       expect: { violation: 'DebugNoAckedLoss', states: 8 },

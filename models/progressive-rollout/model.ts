@@ -1,5 +1,5 @@
 /** Progressive rollout: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { canaryMapping } from './canary-mapping.ts';
 import { pageGuarantees, settled } from './condition.ts';
 import { flagMapping, withOneRequest } from './flag-mapping.ts';
@@ -8,6 +8,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { fleet, protocolFor, replayed } from './scopes.ts';
 import { settings, survives } from './settings.ts';
@@ -40,14 +41,15 @@ export const model = defineModel({
       timers: { patience: 'rejoin' },
     },
   ],
+  recorded,
   configs: [
-    { file: 'MCRollout.cfg', expect: ok(3998, 11_527, 47) },
-    { file: 'MCRolloutLiveness.cfg', expect: ok(569, 1708, 25) },
-    { file: 'MCRolloutLarge.cfg', expect: ok(19_624, 53_626, 85) },
-    { file: 'MCFailingHosts.cfg', expect: ok(3020, 23_949, 28) },
-    { file: 'MCFeatureFlag.cfg', expect: ok(8880, 53_913, 24) },
-    { file: 'MCFeatureFlagLiveness.cfg', expect: ok(1366, 10_645, 17) },
-    { file: 'MCCanaryExperiment.cfg', expect: ok(788, 5694, 5) },
+    'MCRollout.cfg',
+    'MCRolloutLiveness.cfg',
+    'MCRolloutLarge.cfg',
+    'MCFailingHosts.cfg',
+    'MCFeatureFlag.cfg',
+    'MCFeatureFlagLiveness.cfg',
+    'MCCanaryExperiment.cfg',
     { file: 'MCRolloutDebugLateOrder.cfg', expect: { violation: 'DebugLateOrder', states: 6 } },
     { file: 'MCRolloutDebugFailsLast.cfg', expect: { violation: 'DebugFailsLast', states: 15 } },
   ],

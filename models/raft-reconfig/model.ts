@@ -1,11 +1,12 @@
 /** Raft with membership changes: what is checked, TLC's counts, and how much must have happened to count as evidence. */
-import { defineModel, ok } from 'lockstep/model';
+import { defineModel } from 'lockstep/model';
 import { messageChecks } from '../raft/message-checks.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { storeWithMembers } from './object.ts';
 import { propertiesOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { everyChange, replacement, shrinking } from './refinement.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
@@ -27,17 +28,18 @@ export const model = defineModel({
   ],
   files: { sources: ['../../impl/raft/membership'] },
   revisions: [{ change: 'a new log is recorded as complete at once' }],
+  recorded,
   configs: [
-    { file: 'MCRaftReconfig.cfg', expect: ok(3_250, 29_415, 23) },
-    { file: 'MCRaftReconfigSingle.cfg', expect: ok(4_794, 18_067, 19) },
-    { file: 'MCRaftReconfigShrink.cfg', expect: ok(473, 1_069, 14) },
-    { file: 'MCRaftReconfigGrow.cfg', expect: ok(5_007, 18_551, 18), thoroughOnly: true },
-    { file: 'MCRaftReconfigJoint.cfg', expect: ok(501, 1_527, 21) },
-    { file: 'MCRaftReconfigLarge.cfg', expect: ok(6_949, 67_926, 18) },
-    { file: 'MCRaftReconfigLive.cfg', expect: ok(601, 4_186, 18) },
-    { file: 'MCRaftReconfigRefine.cfg', expect: ok(285, 752, 23) },
-    { file: 'MCRaftReconfigRefineShrinkLarge.cfg', expect: ok(186, 705, 18) },
-    { file: 'MCRaftReconfigRefineJointLarge.cfg', expect: ok(265, 936, 27) },
+    'MCRaftReconfig.cfg',
+    'MCRaftReconfigSingle.cfg',
+    'MCRaftReconfigShrink.cfg',
+    { file: 'MCRaftReconfigGrow.cfg', thoroughOnly: true },
+    'MCRaftReconfigJoint.cfg',
+    'MCRaftReconfigLarge.cfg',
+    'MCRaftReconfigLive.cfg',
+    'MCRaftReconfigRefine.cfg',
+    'MCRaftReconfigRefineShrinkLarge.cfg',
+    'MCRaftReconfigRefineJointLarge.cfg',
     {
       file: 'MCRaftReconfigDebugRolledBack.cfg',
       expect: { violation: 'DebugRolledBack', states: 8 },

@@ -1,10 +1,11 @@
 /** The model of Raft: its checks, TLC's counts, and the minimum of evidence. */
-import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
+import { defineModel, kv, minoritiesOf, usualFaults } from 'lockstep/model';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { messageChecks } from './message-checks.ts';
 import { mutants } from './mutants.ts';
 import { propertiesOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { oneCrash, threeServers, twoTerms } from './refinement.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
@@ -20,37 +21,37 @@ const servers = ['s1', 's2', 's3'];
 const calls = workload(anything, 5);
 
 const holding = [
-  { file: 'MCReplicatedLog.cfg', expect: ok(15, 15, 4) },
-  { file: 'MCRaftCore.cfg', expect: ok(1633, 16_047, 14) },
-  { file: 'MCRaftCoreDuelingLeaders.cfg', expect: ok(1576, 23_858, 18) },
-  { file: 'MCRaftCoreClientLarge.cfg', expect: ok(6_739, 74_106, 15) },
-  { file: 'MCRaftCoreLive.cfg', expect: ok(3_727, 39_400, 15) },
-  { file: 'MCRaftCoreLiveLarge.cfg', expect: ok(32_502, 397_120, 20) },
-  { file: 'MCRaftCoreLarge.cfg', expect: ok(122_882, 1_843_972, 24) },
-  { file: 'MCRaft.cfg', expect: ok(752, 4806, 22) },
-  { file: 'MCRaftElection.cfg', expect: ok(466, 4021, 17) },
-  { file: 'MCRaftLarge.cfg', expect: ok(9_081, 61_031, 28) },
-  { file: 'MCRaftTornLarge.cfg', expect: ok(2_144, 15_662, 24) },
-  { file: 'MCRaftRefineService.cfg', expect: ok(2_092, 7_762, 19) },
-  { file: 'MCRaftRefine.cfg', expect: ok(1_396, 10_000, 23), thoroughOnly: true },
-  { file: 'MCRaftRefineTerms.cfg', expect: ok(238, 2_692, 38), thoroughOnly: true },
-  { file: 'MCRaftRefineThreeLarge.cfg', expect: ok(412, 10_159, 57) },
-  { file: 'MCRaftFigure8Large.cfg', expect: ok(55_665, 1_247_376, 39) },
-  { file: 'MCRaftCommits.cfg', expect: ok(96, 1767, 26) },
-  { file: 'MCRaftHistory.cfg', expect: ok(886, 11_407, 22) },
-  { file: 'MCRaftHistoryHeartbeatsLarge.cfg', expect: ok(7_384, 122_900, 31) },
-  { file: 'MCRaftHistoryTransfer.cfg', expect: ok(662, 5697, 22) },
-  { file: 'MCRaftHistorySnapshot.cfg', expect: ok(406, 3_987, 11) },
-  { file: 'MCRaftHistorySessionsLarge.cfg', expect: ok(3_673, 8_799, 19) },
-  { file: 'MCRaftHistoryClientCrash.cfg', expect: ok(5_453, 13_321, 19) },
-  { file: 'MCRaftHistoryLarge.cfg', expect: ok(11_583, 237_153, 35) },
-  { file: 'MCRaftHistoryReads.cfg', expect: ok(71, 1182, 19) },
-  { file: 'MCRaftHistoryReadsLarge.cfg', expect: ok(47_308, 1_073_267, 33) },
-  { file: 'MCRaftLeadership.cfg', expect: ok(264, 936, 3) },
-  { file: 'MCRaftLeadershipPartial.cfg', expect: ok(260, 760, 3) },
-  { file: 'MCRaftLeadershipOneWay.cfg', expect: ok(256, 666, 3) },
-  { file: 'MCSessions.cfg', expect: ok(426, 2_266, 14) },
-  { file: 'MCSnapshotTransfer.cfg', expect: ok(272, 2_841, 10) },
+  'MCReplicatedLog.cfg',
+  'MCRaftCore.cfg',
+  'MCRaftCoreDuelingLeaders.cfg',
+  'MCRaftCoreClientLarge.cfg',
+  'MCRaftCoreLive.cfg',
+  'MCRaftCoreLiveLarge.cfg',
+  'MCRaftCoreLarge.cfg',
+  'MCRaft.cfg',
+  'MCRaftElection.cfg',
+  'MCRaftLarge.cfg',
+  'MCRaftTornLarge.cfg',
+  'MCRaftRefineService.cfg',
+  { file: 'MCRaftRefine.cfg', thoroughOnly: true },
+  { file: 'MCRaftRefineTerms.cfg', thoroughOnly: true },
+  'MCRaftRefineThreeLarge.cfg',
+  'MCRaftFigure8Large.cfg',
+  'MCRaftCommits.cfg',
+  'MCRaftHistory.cfg',
+  'MCRaftHistoryHeartbeatsLarge.cfg',
+  'MCRaftHistoryTransfer.cfg',
+  'MCRaftHistorySnapshot.cfg',
+  'MCRaftHistorySessionsLarge.cfg',
+  'MCRaftHistoryClientCrash.cfg',
+  'MCRaftHistoryLarge.cfg',
+  'MCRaftHistoryReads.cfg',
+  'MCRaftHistoryReadsLarge.cfg',
+  'MCRaftLeadership.cfg',
+  'MCRaftLeadershipPartial.cfg',
+  'MCRaftLeadershipOneWay.cfg',
+  'MCSessions.cfg',
+  'MCSnapshotTransfer.cfg',
 ] as const;
 
 /** CI, `check` and `verify --thorough` run these. No planted bug breaks some of their properties, such as LogMatchingInv. */
@@ -137,6 +138,7 @@ export const model = defineModel({
       specification: 'changed',
     },
   ],
+  recorded,
   configs: [...holding, ...failing.map((config) => ({ ...config, thoroughOnly: true }))],
   mapping,
   mappings: [

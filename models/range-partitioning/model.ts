@@ -1,5 +1,5 @@
 /** Range partitioning: the configurations, mappings, scopes and minimum evidence of its verification. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
 import { catchUpMapping } from './catch-up-mapping.ts';
 import { compaction } from './compaction.ts';
@@ -9,6 +9,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { service } from './projection.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scanMapping } from './scan-mapping.ts';
 import { scenarios } from './scenarios.ts';
@@ -33,20 +34,21 @@ export const model = defineModel({
         'a client sends its request before it sets its timers, and messages list keys in order',
     },
   ],
+  recorded,
   configs: [
-    { file: 'MCRangeMove.cfg', expect: ok(2_399, 19_941, 19) },
-    { file: 'MCRangeMoveWrites.cfg', expect: ok(704, 4_687, 16) },
-    { file: 'MCRangeMoveLarge.cfg', expect: ok(18_502, 175_358, 22) },
-    { file: 'MCRangeMoveLiveness.cfg', expect: ok(130, 812, 12) },
-    { file: 'MCSplitMerge.cfg', expect: ok(836, 2854, 11) },
-    { file: 'MCRangeScan.cfg', expect: ok(3322, 44_841, 15) },
+    'MCRangeMove.cfg',
+    'MCRangeMoveWrites.cfg',
+    'MCRangeMoveLarge.cfg',
+    'MCRangeMoveLiveness.cfg',
+    'MCSplitMerge.cfg',
+    'MCRangeScan.cfg',
     {
       file: 'MCRangeMoveDebugClosed.cfg',
       expect: { violation: 'DebugAlwaysServed', states: 4 },
     },
     { file: 'MCRangeMoveDebugOrphan.cfg', expect: { violation: 'DebugNoOrphan', states: 7 } },
     { file: 'MCSplitMergeDebugOld.cfg', expect: { violation: 'DebugNewestRanges', states: 2 } },
-    { file: 'MCCatchUp.cfg', expect: ok(265, 2_064, 8) },
+    'MCCatchUp.cfg',
   ],
   mapping,
   mappings: [

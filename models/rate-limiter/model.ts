@@ -1,5 +1,5 @@
 /** Rate limits: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { mapsSorted } from '../lib/revisions.ts';
 import { withinBound } from './bound.ts';
 import { lesson } from './lesson.ts';
@@ -7,6 +7,7 @@ import { listenWith } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, replayed } from './scopes.ts';
@@ -24,14 +25,15 @@ export const model = defineModel({
     'Cloudflare, How we built rate limiting capable of scaling to millions of domains, 2017',
   ],
   revisions: [mapsSorted],
+  recorded,
   configs: [
-    { file: 'MCTokenBucket.cfg', expect: ok(1869, 2470, 14) },
-    { file: 'MCSlidingWindow.cfg', expect: ok(2924, 3461, 16) },
-    { file: 'MCSharedLimit.cfg', expect: ok(528, 3433, 18) },
-    { file: 'MCSharedLimitLiveness.cfg', expect: ok(268, 1515, 18) },
-    { file: 'MCSharedLimitInTime.cfg', expect: ok(9594, 41_599, 25) },
-    { file: 'MCSharedLimitInTimeAlone.cfg', expect: ok(3204, 13_268, 25) },
-    { file: 'MCSharedLimitInTimeLarge.cfg', expect: ok(98_079, 318_782, 29) },
+    'MCTokenBucket.cfg',
+    'MCSlidingWindow.cfg',
+    'MCSharedLimit.cfg',
+    'MCSharedLimitLiveness.cfg',
+    'MCSharedLimitInTime.cfg',
+    'MCSharedLimitInTimeAlone.cfg',
+    'MCSharedLimitInTimeLarge.cfg',
     {
       file: 'MCTokenBucketDebugTwoBursts.cfg',
       expect: { violation: 'DebugTwoBursts', states: 4 },

@@ -1,5 +1,5 @@
 /** The model of five consistency levels on Raft: configurations with TLC's results, scopes, and the required evidence. */
-import { defineModel, minoritiesOf, nodeNames, ok, usualFaults } from 'lockstep/model';
+import { defineModel, minoritiesOf, nodeNames, usualFaults } from 'lockstep/model';
 import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
@@ -12,6 +12,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
 import { readIndexMapping } from './read-index-mapping.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clients, refined, replayed, replicas } from './scopes.ts';
 import { settings } from './settings.ts';
@@ -53,13 +54,14 @@ export const model = defineModel({
       specification: 'replaced',
     },
   ],
+  recorded,
   configs: [
-    { file: 'MCReadConsistency.cfg', expect: ok(4743, 27_241, 15) },
-    { file: 'MCReadConsistencyLiveness.cfg', expect: ok(2025, 13_020, 18) },
-    { file: 'MCReadConsistencyLarge.cfg', expect: ok(49_494, 600_413, 20) },
-    { file: 'MCReadIndex.cfg', expect: ok(1142, 8188, 15) },
-    { file: 'MCReadClocksLease.cfg', expect: ok(46_716, 329_245, 17) },
-    { file: 'MCReadClocksBound.cfg', expect: ok(688, 5_637, 13) },
+    'MCReadConsistency.cfg',
+    'MCReadConsistencyLiveness.cfg',
+    'MCReadConsistencyLarge.cfg',
+    'MCReadIndex.cfg',
+    'MCReadClocksLease.cfg',
+    'MCReadClocksBound.cfg',
     {
       file: 'MCReadConsistencyDebugAny.cfg',
       expect: { violation: 'DebugAnyIsMonotonic', states: 6 },

@@ -1,5 +1,5 @@
 /** The reconciliation loop: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Informer } from '../../impl/reconciliation-loop/informer.ts';
 import { autoscalerMapping } from './autoscaler-mapping.ts';
@@ -8,6 +8,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { desiredState } from './object.ts';
 import { invariantsOf, stepPropertiesOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { autoscaler, protocolFor, reduced, replayed } from './scopes.ts';
 import { settings, survivesOf } from './settings.ts';
@@ -52,15 +53,16 @@ export const model = defineModel({
   revisions: [
     { change: 'an outdated pod that is not ready is replaced at once', specification: 'changed' },
   ],
+  recorded,
   configs: [
-    { file: 'MCReconciler.cfg', expect: ok(1075, 3267, 33) },
-    { file: 'MCReconcilerAnyEdits.cfg', expect: ok(3719, 8539, 25) },
-    { file: 'MCReconcilerDisruption.cfg', expect: ok(2741, 5245, 44) },
-    { file: 'MCReconcilerLiveness.cfg', expect: ok(2855, 11_027, 27) },
+    'MCReconciler.cfg',
+    'MCReconcilerAnyEdits.cfg',
+    'MCReconcilerDisruption.cfg',
+    'MCReconcilerLiveness.cfg',
     { file: 'MCReconcilerDebugStaleWrite.cfg', expect: { violation: 'DebugStaleWrite' } },
-    { file: 'MCReconcilerRollback.cfg', expect: ok(409, 778, 28) },
-    { file: 'MCAutoscaler.cfg', expect: ok(527, 1936, 16) },
-    { file: 'MCAutoscalerFlapping.cfg', expect: ok(921, 3865, 16) },
+    'MCReconcilerRollback.cfg',
+    'MCAutoscaler.cfg',
+    'MCAutoscalerFlapping.cfg',
   ],
   mapping,
   mappings: [{ mapping: autoscalerMapping, config: 'MCAutoscalerReplay.cfg' }],

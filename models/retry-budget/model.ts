@@ -1,5 +1,5 @@
 /** Retry budgets: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok } from 'lockstep/model';
+import { defineModel } from 'lockstep/model';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateWithinBudget } from './condition.ts';
 import { hedgingMapping } from './hedging-mapping.ts';
@@ -7,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, frontsWith, link, policy, replayed } from './scopes.ts';
@@ -33,20 +34,21 @@ export const model = defineModel({
     'Dean and Barroso, The Tail at Scale, CACM 2013',
   ],
   revisions: [timeoutTimerRenamed],
+  recorded,
   configs: [
-    { file: 'MCRetries.cfg', expect: ok(3680, 20_957, 15) },
-    { file: 'MCRetriesLarge.cfg', expect: ok(17_040, 120_675, 18) },
-    { file: 'MCRetriesLiveness.cfg', expect: ok(101, 371, 10) },
-    { file: 'MCHedging.cfg', expect: ok(2654, 15_606, 10) },
-    { file: 'MCHedgingLiveness.cfg', expect: ok(413, 1207, 9) },
+    'MCRetries.cfg',
+    'MCRetriesLarge.cfg',
+    'MCRetriesLiveness.cfg',
+    'MCHedging.cfg',
+    'MCHedgingLiveness.cfg',
     {
       file: 'MCHedgingDebugBothExecuted.cfg',
       expect: { violation: 'DebugBothExecuted', states: 5 },
     },
-    { file: 'MCDeadlines.cfg', expect: ok(694, 1584, 35) },
-    { file: 'MCMetastableQueue.cfg', expect: ok(35, 51, 14) },
-    { file: 'MCMetastableQueueBudget.cfg', expect: ok(36, 55, 10) },
-    { file: 'MCMetastableQueueShort.cfg', expect: ok(24, 39, 9) },
+    'MCDeadlines.cfg',
+    'MCMetastableQueue.cfg',
+    'MCMetastableQueueBudget.cfg',
+    'MCMetastableQueueShort.cfg',
     {
       file: 'MCMetastableQueueDebugOverload.cfg',
       expect: { violation: 'DebugOverload', states: 4 },

@@ -1,11 +1,12 @@
 /** Sagas: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { settled, wholeTrips } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timedOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
   documentedTicks,
@@ -38,11 +39,12 @@ export const model = defineModel({
     'Richardson, Microservices Patterns, 2018, chapter 4',
   ],
   revisions: [timeoutTimerRenamed],
+  recorded,
   configs: [
-    { file: 'MCSaga.cfg', expect: ok(2163, 4467, 19) },
-    { file: 'MCSagaPivots.cfg', expect: ok(653, 1_249, 15) },
-    { file: 'MCSagaReverse.cfg', expect: ok(1899, 3615, 20) },
-    { file: 'MCSagaLarge.cfg', expect: ok(16_929, 56_005, 29) },
+    'MCSaga.cfg',
+    'MCSagaPivots.cfg',
+    'MCSagaReverse.cfg',
+    'MCSagaLarge.cfg',
     { file: 'MCSagaDebugLateCommand.cfg', expect: { violation: 'DebugLateCommand', states: 4 } },
     { file: 'MCSagaDebugHalfATrip.cfg', expect: { violation: 'DebugHalfATrip', states: 5 } },
   ],

@@ -1,5 +1,5 @@
 /** Schema evolution: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults, type WorldOptions } from 'lockstep/model';
+import { defineModel, usualFaults, type WorldOptions } from 'lockstep/model';
 import type { Runner } from '../../impl/schema-evolution/runner.ts';
 import { schemaEvolution } from '../../impl/schema-evolution/schema-evolution.ts';
 import type { Server } from '../../impl/schema-evolution/server.ts';
@@ -12,6 +12,7 @@ import { mappingOf } from './mapping.ts';
 import { messageScope } from './message-mapping.ts';
 import { mutants } from './mutants.ts';
 import { stepProperties, timedOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -35,9 +36,10 @@ export const model = defineModel({
     'Ambler and Sadalage, Refactoring Databases, 2006: transition periods',
   ],
   revisions: [mapsSorted],
+  recorded,
   configs: [
-    { file: 'MCOnlineSchemaChange.cfg', expect: ok(626, 6_909, 19) },
-    { file: 'MCOnlineSchemaChangeLiveness.cfg', expect: ok(66, 335, 14) },
+    'MCOnlineSchemaChange.cfg',
+    'MCOnlineSchemaChangeLiveness.cfg',
     {
       file: 'MCOnlineSchemaChangeDebugReadIsCurrent.cfg',
       expect: { violation: 'DebugReadIsCurrent', states: 8 },
@@ -46,7 +48,7 @@ export const model = defineModel({
       file: 'MCOnlineSchemaChangeDebugAllReadAlike.cfg',
       expect: { violation: 'DebugAllReadAlike', states: 9 },
     },
-    { file: 'MCMessageEvolution.cfg', expect: ok(64, 433, 12) },
+    'MCMessageEvolution.cfg',
     {
       file: 'MCMessageEvolutionDebugAlwaysAlike.cfg',
       expect: { violation: 'DebugAlwaysAlike', states: 4 },

@@ -1,5 +1,5 @@
 /** SLO alerting: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { byCluster } from '../lib/by-cluster.ts';
 import { alertAlone, alertMapping } from './alert-mapping.ts';
 import { countedWithin } from './condition.ts';
@@ -7,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { stepPropertiesOf, timedOf } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, fixed, protocolFor } from './scopes.ts';
 import { settings } from './settings.ts';
@@ -24,12 +25,13 @@ export const model = defineModel({
     'Beyer, Murphy, Rensin, Kawahara and Thorne (editors), The Site Reliability Workbook, chapters 2 and 5, 2018',
     'Masson, Rim and Lee, DDSketch: a fast and fully-mergeable quantile sketch with relative-error guarantees, VLDB 2019',
   ],
+  recorded,
   configs: [
-    { file: 'MCMetricsPipeline.cfg', expect: ok(1_377, 3_445, 19) },
-    { file: 'MCMetricsPipelineLarge.cfg', expect: ok(14_286, 37_790, 27) },
-    { file: 'MCMetricsPipelineLiveness.cfg', expect: ok(225, 481, 17) },
-    { file: 'MCBurnRate.cfg', expect: ok(3_370, 22_897, 8) },
-    { file: 'MCBurnRateLiveness.cfg', expect: ok(765, 3_688, 8) },
+    'MCMetricsPipeline.cfg',
+    'MCMetricsPipelineLarge.cfg',
+    'MCMetricsPipelineLiveness.cfg',
+    'MCBurnRate.cfg',
+    'MCBurnRateLiveness.cfg',
     { file: 'MCMetricsPipelineDebugLost.cfg', expect: { violation: 'DebugLost', states: 3 } },
     {
       file: 'MCMetricsPipelineDebugFromBefore.cfg',

@@ -1,5 +1,5 @@
 /** Snapshot isolation: the configurations with TLC's answers, the scopes, and the minimum evidence. */
-import { defineModel, ok } from 'lockstep/model';
+import { defineModel } from 'lockstep/model';
 import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
 import { sessionProperties } from '../lib/transactions/properties.ts';
 import { isolation } from './isolation.ts';
@@ -7,6 +7,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
   attemptsMax,
@@ -22,14 +23,14 @@ import { firstMode, owner, sessions, settled } from './workload.ts';
 
 /** Safety at several bounds, liveness, what snapshot isolation allows, and what must be reachable. */
 const configs = [
-  { file: 'MCSnapshotIsolation.cfg', expect: ok(7_184, 18_081, 22) },
-  { file: 'MCSnapshotIsolationLarge.cfg', expect: ok(19_134, 48_298, 22) },
-  { file: 'MCSnapshotIsolationReader.cfg', expect: ok(11_458, 48_069, 18) },
-  { file: 'MCSnapshotIsolationRefinement.cfg', expect: ok(2_594, 6_974, 17) },
-  { file: 'MCSnapshotIsolationLiveness.cfg', expect: ok(6_030, 13_575, 19) },
-  { file: 'MCSnapshotIsolationThreeLarge.cfg', expect: ok(12_798, 41_410, 20) },
-  { file: 'MCSnapshotIsolationOptimisticThreeLarge.cfg', expect: ok(16_794, 49_453, 19) },
-  { file: 'MCSnapshotIsolationOperationsLarge.cfg', expect: ok(37_670, 131_561, 23) },
+  'MCSnapshotIsolation.cfg',
+  'MCSnapshotIsolationLarge.cfg',
+  'MCSnapshotIsolationReader.cfg',
+  'MCSnapshotIsolationRefinement.cfg',
+  'MCSnapshotIsolationLiveness.cfg',
+  'MCSnapshotIsolationThreeLarge.cfg',
+  'MCSnapshotIsolationOptimisticThreeLarge.cfg',
+  'MCSnapshotIsolationOperationsLarge.cfg',
   {
     file: 'MCSnapshotIsolationWriteSkewPossible.cfg',
     expect: { violation: 'WriteSkewPossible', states: 10 },
@@ -52,7 +53,7 @@ const configs = [
     expect: { violation: 'EventuallyInstalledProp' },
   },
   { file: 'MCSnapshotIsolationBrokenNotCollected.cfg', expect: { violation: 'CollectedProp' } },
-  { file: 'MCIdleTimeout.cfg', expect: ok(244, 812, 14) },
+  'MCIdleTimeout.cfg',
 ] as const;
 
 export const model = defineModel({
@@ -68,6 +69,7 @@ export const model = defineModel({
     'Ports and Grittner, Serializable Snapshot Isolation in PostgreSQL, VLDB 2012',
     'Crooks, Pu, Alvisi and Clement, Seeing is Believing, PODC 2017',
   ],
+  recorded,
   configs,
   mapping,
   invariants,

@@ -1,6 +1,6 @@
 /** TCP: what is checked, the expected results, and how much must happen to count as evidence. */
 
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { byteStreams } from './condition.ts';
 import { congestionMapping } from './congestion-mapping.ts';
 import { connectionScopes } from './connection-mapping.ts';
@@ -9,6 +9,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { nearbySegments } from './nearby-segments.ts';
 import { invariants, stepProperties, timersMatch } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { retransmissionMapping } from './retransmission-mapping.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
@@ -30,15 +31,16 @@ export const model = defineModel({
     'RFC 1337, TIME-WAIT Assassination Hazards in TCP',
     'RFC 5961, Improving TCP’s Robustness to Blind In-Window Attacks',
   ],
+  recorded,
   configs: [
-    { file: 'MCTcpConnection.cfg', expect: ok(2_548, 28_803, 33) },
-    { file: 'MCTcpConnectionAbort.cfg', expect: ok(2_290, 24_505, 21) },
-    { file: 'MCTcpConnectionLiveness.cfg', expect: ok(851, 8_384, 18) },
-    { file: 'MCTcpCongestion.cfg', expect: ok(578, 5_580, 11) },
-    { file: 'MCTcpRetransmission.cfg', expect: ok(165, 2_791, 8) },
-    { file: 'MCTcpStates.cfg', expect: ok(19, 2_079, 6) },
-    { file: 'MCTcpStream.cfg', expect: ok(3_294, 16_115, 24) },
-    { file: 'MCTcpStreamLiveness.cfg', expect: ok(1_852, 13_217, 21) },
+    'MCTcpConnection.cfg',
+    'MCTcpConnectionAbort.cfg',
+    'MCTcpConnectionLiveness.cfg',
+    'MCTcpCongestion.cfg',
+    'MCTcpRetransmission.cfg',
+    'MCTcpStates.cfg',
+    'MCTcpStream.cfg',
+    'MCTcpStreamLiveness.cfg',
     {
       file: 'MCTcpConnectionDebugAbort.cfg',
       expect: { violation: 'NoCrossIncarnationInv', states: 18 },

@@ -1,11 +1,12 @@
 /** TLS: what is checked, the expected results, and how much must happen to count as evidence. */
 
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, timed } from './properties.ts';
 import { recordMapping } from './record-mapping.ts';
+import { recorded } from './recorded.ts';
 import { rotationInvariant, rotationProperties } from './rotation.ts';
 import { refinedRotation } from './rotation-mapping.ts';
 import { scenarios } from './scenarios.ts';
@@ -24,11 +25,12 @@ export const model = defineModel({
     'RFC 8448, Example Handshake Traces for TLS 1.3',
     'Dolev and Yao, On the Security of Public Key Protocols, IEEE Transactions on Information Theory, 1983',
   ],
+  recorded,
   configs: [
-    { file: 'MCTlsHandshake.cfg', expect: ok(1_036, 2_647, 8) },
-    { file: 'MCTlsHandshakeResumed.cfg', expect: ok(6_636, 17_773, 12) },
-    { file: 'MCTlsHandshakeLiveness.cfg', expect: ok(5, 5, 5) },
-    { file: 'MCTlsHandshakeTimeout.cfg', expect: ok(101, 208, 7) },
+    'MCTlsHandshake.cfg',
+    'MCTlsHandshakeResumed.cfg',
+    'MCTlsHandshakeLiveness.cfg',
+    'MCTlsHandshakeTimeout.cfg',
     {
       file: 'MCTlsHandshakeDebugClientAuth.cfg',
       expect: { violation: 'DebugClientAuth', states: 3 },
@@ -37,9 +39,9 @@ export const model = defineModel({
       file: 'MCTlsHandshakeDebugEarlyForwardSecrecy.cfg',
       expect: { violation: 'DebugEarlyForwardSecrecy', states: 7 },
     },
-    { file: 'MCTlsRecord.cfg', expect: ok(1683, 3827, 9) },
-    { file: 'MCTlsRecordLiveness.cfg', expect: ok(1683, 3827, 9) },
-    { file: 'MCTlsRotation.cfg', expect: ok(191, 309, 23) },
+    'MCTlsRecord.cfg',
+    'MCTlsRecordLiveness.cfg',
+    'MCTlsRotation.cfg',
     { file: 'MCTlsRotationDebugOne.cfg', expect: { violation: 'DebugOne', states: 9 } },
   ],
   mapping,

@@ -1,5 +1,5 @@
 /** Trace sampling: what is checked, the expected results, and the evidence that a run must give. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import type { Collector } from '../../impl/trace-sampling/collector.ts';
 import type { Store } from '../../impl/trace-sampling/store.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
@@ -10,6 +10,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, fixed, settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -34,12 +35,13 @@ export const model = defineModel({
     timeoutTimerRenamed,
     { change: 'by default a collector waits longer than a call, and outboxes hold a whole trace' },
   ],
+  recorded,
   configs: [
-    { file: 'MCTraceContext.cfg', expect: ok(771, 6790, 12) },
-    { file: 'MCTraceContextTwoTraces.cfg', expect: ok(3675, 30_208, 12) },
-    { file: 'MCTailSampling.cfg', expect: ok(100, 609, 10) },
-    { file: 'MCSamplingHistory.cfg', expect: ok(3060, 25_799, 14) },
-    { file: 'MCSamplingHistoryTwoCollectors.cfg', expect: ok(731, 5549, 14) },
+    'MCTraceContext.cfg',
+    'MCTraceContextTwoTraces.cfg',
+    'MCTailSampling.cfg',
+    'MCSamplingHistory.cfg',
+    'MCSamplingHistoryTwoCollectors.cfg',
     { file: 'MCTraceContextDebugDraining.cfg', expect: { violation: 'DebugDraining' } },
     { file: 'MCSamplingHistoryDebugForgotten.cfg', expect: { violation: 'DebugNeverPartial' } },
     { file: 'MCSamplingHistoryDebugLateError.cfg', expect: { violation: 'DebugLateError' } },

@@ -1,16 +1,11 @@
 /** The model of two-phase commit: configurations with TLC's results, scopes, and the required evidence. */
-import {
-  defineModel,
-  type NodeId,
-  ok,
-  type RefineScopeDefinition,
-  usualFaults,
-} from 'lockstep/model';
+import { defineModel, type NodeId, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -43,38 +38,20 @@ const refinedWorkload = {
 
 /** Safety, liveness and reachability. */
 const configs = [
-  { file: 'MCTCommit.cfg', expect: { verdict: 'ok', distinct: 69, generated: 224, depth: 8 } },
-  {
-    file: 'MCTwoPhaseCommit.cfg',
-    expect: { verdict: 'ok', distinct: 15_744, generated: 111_744, depth: 31 },
-  },
-  {
-    file: 'MCTwoPhaseCommitCooperative.cfg',
-    expect: { verdict: 'ok', distinct: 15_091, generated: 135_725, depth: 33 },
-  },
-  {
-    file: 'MCTwoPhaseCommitLiveness.cfg',
-    expect: { verdict: 'ok', distinct: 7_435, generated: 48_550, depth: 31 },
-  },
-  {
-    file: 'MCTwoPhaseCommitLivenessLarge.cfg',
-    expect: { verdict: 'ok', distinct: 37_570, generated: 295_691, depth: 32 },
-  },
-  { file: 'MCTwoPhaseCommitNoTimeouts.cfg', expect: ok(564, 3_337, 23) },
+  'MCTCommit.cfg',
+  'MCTwoPhaseCommit.cfg',
+  'MCTwoPhaseCommitCooperative.cfg',
+  'MCTwoPhaseCommitLiveness.cfg',
+  'MCTwoPhaseCommitLivenessLarge.cfg',
+  'MCTwoPhaseCommitNoTimeouts.cfg',
   {
     file: 'MCTwoPhaseCommitBrokenBlocking.cfg',
     expect: { violation: 'EventuallyDecidedProp' },
   },
-  { file: 'MCTwoPhaseCommitReader.cfg', expect: ok(13_468, 100_084, 27) },
-  { file: 'MCTwoPhaseCommitReaderLivenessLarge.cfg', expect: ok(13_468, 100_084, 27) },
-  {
-    file: 'MCTwoPhaseCommitLarge.cfg',
-    expect: { verdict: 'ok', distinct: 161_818, generated: 1_565_735, depth: 36 },
-  },
-  {
-    file: 'MCTwoPhaseCommitThreeLarge.cfg',
-    expect: { verdict: 'ok', distinct: 70_665, generated: 613_945, depth: 39 },
-  },
+  'MCTwoPhaseCommitReader.cfg',
+  'MCTwoPhaseCommitReaderLivenessLarge.cfg',
+  'MCTwoPhaseCommitLarge.cfg',
+  'MCTwoPhaseCommitThreeLarge.cfg',
   {
     file: 'MCTwoPhaseCommitDebugForgotten.cfg',
     expect: { violation: 'DebugForgotten', states: 24 },
@@ -116,6 +93,7 @@ export const model = defineModel({
     'Gray and Lamport, Consensus on Transaction Commit, ACM TODS 31(1), 2006',
     'Mohan, Lindsay and Obermarck, Transaction Management in the R* Distributed Database Management System, ACM TODS 11(4), 1986',
   ],
+  recorded,
   configs,
   mapping: mappingFor(replayed),
   replay: {

@@ -1,5 +1,5 @@
 /** Two-phase locking: the configurations with TLC's answers, the scopes, and the minimum evidence. */
-import { defineModel, ok } from 'lockstep/model';
+import { defineModel } from 'lockstep/model';
 import { defaultIdleTicks } from '../lib/idle-timeout.ts';
 import { incarnationMapping } from './incarnation-mapping.ts';
 import { isolation } from './isolation.ts';
@@ -8,6 +8,7 @@ import { lockTableScope } from './lock-table.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
   attemptsMax,
@@ -23,12 +24,12 @@ import { clients, load, requests, requestsWithRetries, settled } from './workloa
 import { woundWaitMapping } from './wound-wait-mapping.ts';
 
 const configs = [
-  { file: 'MCTwoPhaseLocking.cfg', expect: ok(892, 8146, 12) },
-  { file: 'MCTwoPhaseLockingLiveness.cfg', expect: ok(155, 844, 7) },
-  { file: 'MCTwoPhaseLockingLivenessTwoKeys.cfg', expect: ok(453, 2948, 9) },
-  { file: 'MCLockingHistory.cfg', expect: ok(750, 2335, 11) },
-  { file: 'MCLockingHistoryThreeLarge.cfg', expect: ok(11_393, 41_986, 15) },
-  { file: 'MCLockingHistoryRefinement.cfg', expect: ok(2826, 8678, 11) },
+  'MCTwoPhaseLocking.cfg',
+  'MCTwoPhaseLockingLiveness.cfg',
+  'MCTwoPhaseLockingLivenessTwoKeys.cfg',
+  'MCLockingHistory.cfg',
+  'MCLockingHistoryThreeLarge.cfg',
+  'MCLockingHistoryRefinement.cfg',
   {
     file: 'MCLockingHistoryWriteSkewPossible.cfg',
     expect: { violation: 'NoWriteSkewInv', states: 7 },
@@ -46,9 +47,9 @@ const configs = [
     file: 'MCTwoPhaseLockingBrokenNoDetection.cfg',
     expect: { violation: 'NoDeadlockInv', states: 4 },
   },
-  { file: 'MCIncarnations.cfg', expect: ok(449, 2410, 12) },
-  { file: 'MCWoundWait.cfg', expect: ok(2974, 27_291, 13) },
-  { file: 'MCWoundWaitLiveness.cfg', expect: ok(912, 7732, 12) },
+  'MCIncarnations.cfg',
+  'MCWoundWait.cfg',
+  'MCWoundWaitLiveness.cfg',
   {
     file: 'MCWoundWaitDebugWaitsForPrepared.cfg',
     expect: { violation: 'DebugWaitsForPrepared', states: 6 },
@@ -70,6 +71,7 @@ export const model = defineModel({
     'Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 3',
     'Rosenkrantz, Stearns and Lewis, System Level Concurrency Control for Distributed Database Systems, ACM TODS 3(2), 1978',
   ],
+  recorded,
   configs,
   mapping,
   mappings: [

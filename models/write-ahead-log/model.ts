@@ -1,10 +1,11 @@
 /** The write-ahead log: the configurations with TLC's answers, the scopes, and the minimum evidence. */
-import { defineModel, ok } from 'lockstep/model';
+import { defineModel } from 'lockstep/model';
 import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
+import { recorded } from './recorded.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedPair, replayed, replayedWal, sectorBytes, settings } from './scopes.ts';
@@ -13,14 +14,14 @@ import { atomicMap, owner, sessions, settled } from './workload.ts';
 
 /** Safety at four bounds, liveness, and what must be reachable. */
 const configs = [
-  { file: 'MCWriteAheadLog.cfg', expect: ok(3_800, 11_459, 27) },
-  { file: 'MCWriteAheadLogFailure.cfg', expect: ok(2_542, 4_579, 30) },
-  { file: 'MCWriteAheadLogLarge.cfg', expect: ok(11_709, 25_963, 30) },
-  { file: 'MCWriteAheadLogFramesLarge.cfg', expect: ok(21_287, 75_278, 33) },
-  { file: 'MCWriteAheadLogRing.cfg', expect: ok(595, 1_032, 33) },
-  { file: 'MCWriteAheadLogWraparound.cfg', expect: ok(1_611, 3_623, 30) },
-  { file: 'MCWriteAheadLogLiveness.cfg', expect: ok(3_482, 6_035, 30) },
-  { file: 'MCWriteAheadLogStealLarge.cfg', expect: ok(27_988, 94_624, 33) },
+  'MCWriteAheadLog.cfg',
+  'MCWriteAheadLogFailure.cfg',
+  'MCWriteAheadLogLarge.cfg',
+  'MCWriteAheadLogFramesLarge.cfg',
+  'MCWriteAheadLogRing.cfg',
+  'MCWriteAheadLogWraparound.cfg',
+  'MCWriteAheadLogLiveness.cfg',
+  'MCWriteAheadLogStealLarge.cfg',
   {
     file: 'MCWriteAheadLogDebugCommitted.cfg',
     expect: { violation: 'DebugCommitted', states: 10 },
@@ -28,7 +29,7 @@ const configs = [
   { file: 'MCWriteAheadLogDebugStolen.cfg', expect: { violation: 'DebugStolen', states: 10 } },
   { file: 'MCWriteAheadLogDebugGarbage.cfg', expect: { violation: 'DebugGarbage', states: 9 } },
   { file: 'MCWriteAheadLogDebugWrapped.cfg', expect: { violation: 'DebugWrapped', states: 18 } },
-  { file: 'MCIdleTimeout.cfg', expect: ok(584, 1_251, 27) },
+  'MCIdleTimeout.cfg',
 ] as const;
 
 export const model = defineModel({
@@ -40,6 +41,7 @@ export const model = defineModel({
     'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014',
     'Rebello et al., Can Applications Recover from fsync Failures?, ATC 2020',
   ],
+  recorded,
   configs,
   mapping,
   invariants,

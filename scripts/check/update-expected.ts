@@ -9,13 +9,15 @@ import { type Compiler, loadCompiler } from '../../harness/conformance/mutants/p
 import type { CheckResult } from '../../harness/conformance/result.ts';
 import { textOf } from '../../harness/files.ts';
 import type { LocatedModel } from '../models/located-model.ts';
+import { recorderOf } from '../models/recorded-file.ts';
 import { writeText } from '../repository.ts';
 
 /** Returns the configurations whose counts were updated. */
 export async function updateExpected(
-  { home }: LocatedModel,
+  model: LocatedModel,
   results: readonly CheckResult[],
 ): Promise<readonly string[]> {
+  const { home } = model;
   const wrong = results.filter(({ differences = [] }) => differences.length > 0);
   if (wrong.length === 0) return [];
   const compiler = await loadCompiler();
@@ -31,7 +33,26 @@ export async function updateExpected(
     }
     if (text !== before) writeText(pathOf(file), text);
   }
-  return updated;
+  const rest = wrong.filter(({ config }) => !updated.includes(config));
+  return model.recorded === undefined ? updated : [...updated, ...record(model, rest)];
+}
+
+/** Writes the counts that the model takes from `recorded`, and returns their configurations. */
+function record(model: LocatedModel, results: readonly CheckResult[]): readonly string[] {
+  const states = { ...model.recorded?.states };
+  const counted = results.filter(
+    ({ verdict, expected, config }) =>
+      verdict === 'ok' &&
+      expected &&
+      'verdict' in expected &&
+      expected.distinct === states[config]?.[0],
+  );
+  for (const result of counted) states[result.config] = Object.values(countsOf(result));
+  const used = Object.entries(states).filter(([name]) =>
+    model.configs.some(({ file }) => file === name),
+  );
+  if (counted.length > 0) recorderOf(model)({ states: Object.fromEntries(used) });
+  return counted.map(({ config }) => config);
 }
 
 interface Edit {

@@ -42,6 +42,8 @@ const modelShape = {
   'mappings?': 'list',
   'invariants?': 'list',
   'stepProperties?': 'list',
+  'checks?': 'function',
+  'recorded?': { 'states?': {}, 'costs?': {}, 'mutants?': {} },
   'lesson?': { 'picture?': 'function', 'charts?': 'list' },
   'compaction?': { normalise: 'function', why: 'text' },
   'messageChecks?': { 'waivedDuplicates?': {}, 'waivedRetries?': {} },

@@ -14,7 +14,7 @@ import {
 import { bindWhole, type Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import type { Edge } from '../refine/edges.ts';
-import { refineMapping } from '../refine/refine.ts';
+import { refineMapping, withRefineChecks } from '../refine/refine.ts';
 import { defaultSeed, shrinkAndReport } from '../replay/replay.ts';
 import { checksOf, runOnce } from '../replay/run.ts';
 import type {
@@ -136,7 +136,7 @@ function wrongStep(
   options: DriveOptions,
 ): Failure | undefined {
   if (events === undefined) return undefined;
-  const checks = { ...checksOf(model), settled: undefined };
+  const checks = { ...checksOf(withRefineChecks(model)), settled: undefined };
   const run = runOnce(session, checks, events, false);
   const { found } = run;
   if (found !== undefined) return reportRun(session, checks, { ...run, found }, options);

@@ -1,25 +1,29 @@
 /**
- * Checks one named mutant of the code: first with its `shownBy` hint, then the scenarios, then random histories,
- * refine, the soak, and last further rounds of histories and of the soak. A kill counts only if the unmutated code passes the same check. Otherwise a check that
- * always fails would kill every mutant.
+ * Checks one named mutant of the code: first where its `shownBy` hint points, then by each search and the scenarios, and
+ * last on further seeds. A kill counts only if the unmutated code passes the same check. Otherwise a check that always
+ * fails would kill every mutant.
  */
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
+import { activate } from '../../tla/variants.ts';
+import { seedOfProcess } from '../fuzz/fuzz.ts';
+import { Fuzzer } from '../fuzz/fuzzer.ts';
 import { MappingError } from '../mapping/dictionary.ts';
 import { bind, createSessionCache } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import { hasSpecification } from '../no-specification.ts';
 import { refine, refineEvents } from '../refine/refine.ts';
-import { defaultSeed, replay, replayEvents } from '../replay/replay.ts';
+import { defaultSeed, replay, replayEvents, shrinkAndReport } from '../replay/replay.ts';
 import { seedOfRound } from '../replay/rounds.ts';
 import { inVariation, varies } from '../replay/variation.ts';
 import type { Failure } from '../result.ts';
-import { withSoak } from '../soak/soak-mutant.ts';
+import { checkBySoak } from '../soak/soak-mutant.ts';
 import type { Mutant } from './mutant.ts';
 
 export interface MutantCheck {
   readonly killed: boolean;
   readonly killedBy?: string;
+  readonly shownBy?: string | number;
   readonly histories: number;
   readonly events?: number;
   readonly error?: string;
@@ -34,6 +38,7 @@ export interface MutantChecker {
 export const historiesMax = 300;
 /** A survivor costs a whole replay and a soak in each round, so it gets fewer rounds than evidence does. */
 const survivorRoundsMax = 4;
+const fuzzEventsMax = 30_000;
 const noReport = { buildsReport: false } as const;
 
 interface Specs {
@@ -53,42 +58,43 @@ export function createMutantChecker(
 ): MutantChecker {
   const byReplay = replayCheck(unmutated, specs.replaySpec, options);
   const byRefine = refineCheck(unmutated, specs.refineSpec);
-  const byHint = (mutated: Model, shownBy: Mutant['shownBy']): MutantCheck | undefined => {
-    if (shownBy === undefined) return undefined;
-    if (shownBy === 'refine') return byRefine(mutated, 0);
-    if (typeof shownBy === 'string') {
-      const scenarios = mutated.scenarios?.filter(({ name }) => name === shownBy) ?? [];
-      return byReplay({ ...mutated, scenarios }, 0);
+  const { seed } = options;
+  /** The attempts on a mutant, in order. Each runs only when it is asked for. */
+  function* attempts(mutated: Model, hint: Mutant['shownBy']): Generator<MutantCheck> {
+    const unscripted = { ...mutated, scenarios: [] };
+    const searches = new Map<unknown, () => MutantCheck>([
+      ['refine', () => byRefine(mutated, 0)],
+      ['soak', () => checkBySoak({ mutated, unmutated, seed })],
+      ['fuzz', () => checkByFuzz(mutated, unmutated, specs.replaySpec, seed)],
+    ]);
+    function* scripted(isChosen: (name: string) => boolean): Generator<MutantCheck> {
+      for (const one of mutated.scenarios ?? [])
+        if (isChosen(one.name))
+          yield { ...byReplay({ ...mutated, scenarios: [one] }, 0), shownBy: one.name };
     }
+    const random = (only?: number): MutantCheck => {
+      const outcome = byReplay(unscripted, only);
+      return { ...outcome, shownBy: outcome.histories };
+    };
+    const hinted = searches.get(hint);
+    if (hinted !== undefined) yield { ...hinted(), shownBy: hint as string };
     // The number of a history is valid only for the default seed.
-    return options.seed === undefined
-      ? byReplay({ ...mutated, scenarios: [] }, shownBy)
-      : undefined;
-  };
-  const check = (mutated: Model, shownBy: Mutant['shownBy']): MutantCheck => {
-    const hinted = byHint(mutated, shownBy);
-    if (hinted?.killed === true) return hinted;
-    // Scenarios are fast, and their names describe the failure.
-    const scripted = byReplay(mutated, 0);
-    if (scripted.killed) return scripted;
-    const replayed = byReplay(mutated);
-    if (replayed.killed || replayed.error !== undefined) return replayed;
-    return byRefine(mutated, replayed.histories);
-  };
-  /** The default seed comes first, because the model's hints and scopes were chosen with it. */
-  const inFurtherRounds = (mutated: Model, first: MutantCheck): MutantCheck => {
-    let outcome = first;
-    for (let round = options.seed === undefined ? 1 : 0; round < survivorRoundsMax; round++) {
-      if (outcome.killed || outcome.error !== undefined) break;
-      const seed = seedOfRound(defaultSeed, round);
-      const inRound = replayCheck(unmutated, specs.replaySpec, { ...options, seed });
-      const next = withSoak({ mutated, unmutated, seed }, () =>
-        inRound({ ...mutated, scenarios: [] }),
-      );
-      outcome = { ...next, histories: outcome.histories + next.histories };
+    if (typeof hint === 'number' && seed === undefined) yield random(hint);
+    // Scenarios are fast. But where hints are recorded, they should tell what the searches find by themselves.
+    const isEarly = (name: string): boolean => name === hint || unmutated.recorded === undefined;
+    yield* scripted((name) => name === hint);
+    yield* scripted((name) => name !== hint && isEarly(name));
+    yield random();
+    for (const [name, search] of searches)
+      if (name !== hint) yield { ...search(), shownBy: name as string };
+    yield* scripted((name) => !isEarly(name));
+    // The default seed comes first, because the model's scopes were chosen with it.
+    for (let round = seed === undefined ? 1 : 0; round < survivorRoundsMax; round++) {
+      const further = { ...options, seed: seedOfRound(defaultSeed, round) };
+      yield replayCheck(unmutated, specs.replaySpec, further)(unscripted);
+      yield checkBySoak({ mutated, unmutated, seed: further.seed });
     }
-    return outcome;
-  };
+  }
   let areSettingsChecked = !varies(unmutated);
   /** Throws if the unmutated code cannot run in a drawn setting either. */
   const checkSettings = (): void => {
@@ -99,11 +105,7 @@ export function createMutantChecker(
     check(mutated, shownBy) {
       bind(specs.replaySpec, unmutated.mapping, unmutated.replay);
       try {
-        const trial = { ...options, mutated, unmutated, shownBy };
-        return inFurtherRounds(
-          mutated,
-          withSoak(trial, () => check(mutated, shownBy)),
-        );
+        return firstDecisive(attempts(mutated, shownBy));
       } catch (error) {
         // Some mutants fail at startup, or produce a state that the mapping cannot read.
         if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;
@@ -112,6 +114,32 @@ export function createMutantChecker(
       }
     },
   };
+}
+
+function firstDecisive(attempts: Iterable<MutantCheck>): MutantCheck {
+  let histories = 0;
+  for (const outcome of attempts) {
+    histories += outcome.histories;
+    if (outcome.killed || outcome.error !== undefined) return { ...outcome, histories };
+  }
+  return { killed: false, histories };
+}
+
+function checkByFuzz(
+  mutated: Model,
+  unmutated: Model,
+  spec: Spec,
+  seed = defaultSeed,
+): MutantCheck {
+  const fuzzer = new Fuzzer(mutated, spec, { seed: seedOfProcess(seed, 0) });
+  const { counts } = fuzzer;
+  while (!fuzzer.failing && Math.max(counts.events, counts.runs) < fuzzEventsMax) fuzzer.next();
+  if (fuzzer.failing === undefined) return { killed: false, histories: 0 };
+  const { session, checks, run } = fuzzer.failing;
+  activate(session.spec);
+  const failure = shrinkAndReport(session, checks, run, { ...noReport, shrinkTriesMax: 0 });
+  const baseline = replayEvents(inVariation(unmutated, failure), spec, failure.events, noReport);
+  return kill(`fuzz: ${killerOf(failure)}`, failure, 0, baseline);
 }
 
 /** Returns the check of a mutant by the scenarios and all histories, or only the history with the number `only`. */
@@ -140,7 +168,7 @@ function replayCheck(unmutated: Model, spec: Spec, options: Options) {
     });
     const { failure } = replayed;
     const count = only ?? replayed.histories;
-    if (failure === undefined) return { killed: false, histories: count };
+    if (failure === undefined) return { killed: false, histories: only === undefined ? count : 0 };
     return kill(killerOf(failure), failure, count, baselineFailure(failure));
   };
 }

@@ -23,9 +23,11 @@ export interface Mutant {
   readonly code?: readonly CodePatch[];
   /**
    * A hint that speeds up the search: the name of a scenario that exposes the bug, the number of a history of the default
-   * seed, `refine` or `soak`. Prefer one in which the specification or the history checker detects it. An outdated hint is ignored.
+   * seed, `refine`, `soak` or `fuzz`. An outdated hint is ignored. `mutants --update` records it.
    */
   readonly shownBy?: string | number;
+  /** The name of a scenario in which the bug does its harm. Only the study site reads it. */
+  readonly demonstration?: string;
   /** A configuration in specs/<protocol>/ in which the engine, and TLC, must find the violation `killedBy`. */
   readonly spec?: { readonly config: string; readonly killedBy: string };
 }

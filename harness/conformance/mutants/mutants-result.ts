@@ -10,6 +10,8 @@ export interface MutantResult {
     readonly killed: boolean;
     /** The check that killed it: `step ReceiveCommit`, `invariant Consistent`, `linearizability`, `refine`. */
     readonly killedBy?: string;
+    /** The search or the scenario that found it, as a hint for the next run. */
+    readonly shownBy?: string | number;
     /** How many histories it took, the killing one included. */
     readonly histories: number;
     /** Length of the shortest event list found that shows it. */

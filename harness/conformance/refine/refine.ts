@@ -18,6 +18,7 @@ import {
   type Verdict,
   worst,
 } from '../result.ts';
+import { withChecksOf } from '../setup.ts';
 import type { Edge } from './edges.ts';
 import { type Forward, walkForward } from './forward.ts';
 import { symmetryOf } from './symmetry.ts';
@@ -41,7 +42,8 @@ const listedMax = 3;
 /**
  * `spec` must be loaded with the configuration of `model.refine`. Throws MappingError if the mapping does not match it.
  */
-export function refine(model: Model, spec: Spec, options: RefineOptions = {}): RefineResult {
+export function refine(given: Model, spec: Spec, options: RefineOptions = {}): RefineResult {
+  const model = withRefineChecks(given);
   const clock = options.clock ?? (() => performance.now());
   const begun = clock();
   const session = bindWhole(spec, refineMapping(model), scopeOf(model, options), options.cache);
@@ -80,6 +82,11 @@ export function refine(model: Model, spec: Spec, options: RefineOptions = {}): R
     missing: fewOfEach(open).map((edge) => describe(session, forward, edge)),
     ...(failure === undefined ? {} : { failure }),
   };
+}
+
+/** The model with the `checks` of its refine scope. */
+export function withRefineChecks(model: Model): Model {
+  return withChecksOf(model, model.refine.protocol, 'optional');
 }
 
 /** The mapping of the refine scope. */
@@ -135,7 +142,11 @@ export function refineEvents(
 
 // The sequential object stays, because the search for the consequences of a failure checks client histories.
 function refineChecks(model: Model): Checks {
-  return { ...checksOf({ ...model, mappings: [] }), settled: undefined, atRest: false };
+  return {
+    ...checksOf({ ...withRefineChecks(model), mappings: [] }),
+    settled: undefined,
+    atRest: false,
+  };
 }
 
 function verdictOf(forward: Forward, failure: Failure | undefined): Verdict {

@@ -5,6 +5,7 @@
 import { callModel, ModelError } from '../mapping/dictionary.ts';
 import type { Model, SettingScope } from '../model.ts';
 import { settingKey, type Variation } from '../settings.ts';
+import { withChecksOf } from '../setup.ts';
 
 /** Whether some histories of the model run in a variation. */
 export function varies({ replay }: Model): boolean {
@@ -26,7 +27,7 @@ export function inVariation(model: Model, given: Variation = {}): Model {
     scopeOf(model, setting);
   const replay = { ...model.replay, ...defined({ ...scope, outside: workload }), variation };
   return {
-    ...model,
+    ...callModel('checks', () => withChecksOf(model, replay.protocol)),
     ...defined({ mapping, object, condition, invariants, stepProperties, timed }),
     scenarios: [],
     replay: withRestarts(model, {

@@ -3,6 +3,9 @@ import fc from 'fast-check';
 import type { NodeId, Protocol } from '../../../impl/protocol.ts';
 import { type Fault, usualFaults } from '../../simulation/fault.ts';
 import type { Model } from '../model.ts';
+import { type Recorded, recordedBound } from '../recorded.ts';
+import { defaultSeed } from '../replay/replay.ts';
+import { withChecksOf } from '../setup.ts';
 import { seedOf } from './random.ts';
 import { SoakError } from './soak-error.ts';
 import type { Growth, LastingFault, SoakBounds, SoakScope, Waiver } from './soak-scope.ts';
@@ -31,7 +34,14 @@ export const boundNames = [
 /** What a soak needs of a model. */
 export type SoakedModel = Pick<
   Model,
-  'object' | 'condition' | 'invariants' | 'stepProperties' | 'timed' | 'compaction'
+  | 'object'
+  | 'condition'
+  | 'invariants'
+  | 'stepProperties'
+  | 'timed'
+  | 'checks'
+  | 'compaction'
+  | 'recorded'
 > & {
   readonly soak: SoakScope;
   readonly replay: Pick<Model['replay'], 'protocol' | 'options' | 'faults' | 'crashable' | 'clock'>;
@@ -120,15 +130,16 @@ export function planOf(model: SoakedModel, which: Pick<Plan, 'seed' | 'run' | 's
   if (!(ticks >= 1 && Number.isFinite(ticks)))
     throw new SoakError(`soak.ticks is ${ticks}; it must be at least 1`);
   const phaseTicks = Math.ceil(ticks * scale);
+  const isRecordedRun = seed === defaultSeed && scale === 1 && run < defaultRuns(soak);
   return {
-    model,
+    model: withChecksOf(model, protocol),
     ...which,
     setting,
     protocol,
     servers: resolved(soak.servers, setting) ?? (others.length > 0 ? others : protocol.nodes),
     crashable: resolved(soak.faults?.crashable, setting) ?? crashableAsInReplay(model, protocol),
     ticks: phaseTicks,
-    bounds: boundsOf(soak, setting, phaseTicks),
+    bounds: boundsOf(soak, setting, phaseTicks, isRecordedRun ? model.recorded : undefined),
     transient: run === 0 ? [] : transientFaultsOf(model),
     lasting: run === 0 ? undefined : lasting[(run - 1) % lasting.length],
     strikesBusiest: Math.floor((run - 1) / lasting.length) % 2 === 0,
@@ -156,10 +167,15 @@ function crashableAsInReplay({ replay }: SoakedModel, protocol: Protocol): reado
 /** The last calm phase comes after about three times the operations of the first, so linear growth passes a larger factor. */
 const growthFactorMax = 2.5;
 
-function boundsOf({ bounds }: SoakScope, setting: unknown, phaseTicks: number): Plan['bounds'] {
+function boundsOf(
+  { bounds }: SoakScope,
+  setting: unknown,
+  phaseTicks: number,
+  recorded: Recorded | undefined,
+): Plan['bounds'] {
   const stated = new Map<BoundName, number | Growth | Waiver>();
   for (const name of boundNames) {
-    const bound = resolved(bounds[name], setting, phaseTicks);
+    const bound = resolved(bounds[name], setting, phaseTicks) ?? recordedBound(recorded, name);
     if (bound === undefined) continue;
     stated.set(name, bound);
     if (isWaiver(bound) && bound.waived) continue;

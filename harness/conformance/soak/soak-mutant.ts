@@ -15,17 +15,7 @@ interface Outcome {
 interface Trial {
   readonly mutated: Soaked;
   readonly unmutated: Soaked;
-  readonly shownBy?: string | number | undefined;
   readonly seed?: number | undefined;
-}
-
-/** Adds the soak to the other checks of a mutant: before them if it is `shownBy` the soak, and otherwise after them. */
-export function withSoak(trial: Trial, otherChecks: () => Outcome): Outcome {
-  const hinted = trial.shownBy === 'soak' ? checkBySoak(trial) : undefined;
-  if (hinted?.killed === true) return hinted;
-  const other = otherChecks();
-  if (other.killed || other.error !== undefined) return other;
-  return { ...(hinted ?? checkBySoak(trial)), histories: other.histories };
 }
 
 export function checkBySoak({ mutated, unmutated, seed }: Trial): Outcome {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nodeInvariant } from '../../../../harness/conformance/node-invariant.ts';
 import { soakModel } from '../../../../harness/conformance/soak/soak.ts';
-import { withSoak } from '../../../../harness/conformance/soak/soak-mutant.ts';
+import { checkBySoak } from '../../../../harness/conformance/soak/soak-mutant.ts';
 import { defineSoak, type SoakScope } from '../../../../harness/conformance/soak/soak-scope.ts';
 import { stepProperty } from '../../../../harness/conformance/step-property.ts';
 import { within } from '../../../../harness/conformance/timed/bounds.ts';
@@ -93,18 +93,12 @@ describe('a violation', () => {
   test('kills a mutant only if the unmutated code passes', () => {
     const [mutated, unmutated] = [registerModel('leaks'), registerModel()];
     const cluster = () => JSON.parse('{');
-    const survives = () => ({ killed: false, histories: 9 });
-    const kills = () => ({ killed: true, killedBy: 'step', histories: 1 });
-    expect(withSoak({ mutated, unmutated }, survives).killedBy).toBe('soak: stateGrowth');
+    expect(checkBySoak({ mutated, unmutated }).killedBy).toBe('soak: stateGrowth');
     const unbuildable = registerModel(undefined, { cluster });
-    expect(withSoak({ mutated: unbuildable, unmutated }, survives).killedBy).toBe(
-      'soak: exception',
-    );
-    expect(() => withSoak({ mutated: unbuildable, unmutated: unbuildable }, survives)).toThrow();
-    expect(withSoak({ mutated, unmutated }, kills).killedBy).toBe('step');
-    expect(withSoak({ mutated, unmutated, shownBy: 'soak' }, kills).killedBy).toMatch('soak');
-    expect(withSoak({ mutated, unmutated: mutated }, survives).error).toMatch('unmutated');
-    expect(withSoak({ mutated: unmutated, unmutated }, survives)).toEqual(survives());
+    expect(checkBySoak({ mutated: unbuildable, unmutated }).killedBy).toBe('soak: exception');
+    expect(() => checkBySoak({ mutated: unbuildable, unmutated: unbuildable })).toThrow();
+    expect(checkBySoak({ mutated, unmutated: mutated }).error).toMatch('unmutated');
+    expect(checkBySoak({ mutated: unmutated, unmutated })).toEqual({ killed: false, histories: 0 });
   });
 });
 

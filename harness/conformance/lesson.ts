@@ -1,4 +1,4 @@
-/** What a model may add for the study site: a picture of the state, and charts. Both are plain data, and no check reads them. */
+/** What a model may add for the study site: a picture of the state, short labels, and charts. No check reads them. */
 import type { World } from '../simulation/world.ts';
 
 /** A small box with a short text. */
@@ -25,6 +25,8 @@ export interface TreeNode extends Cell {
 export type Widget = { readonly title: string } & (
   | /** Rows aligned by index. `first` is the index of a row's first cell; default 1. */
   { readonly kind: 'log'; readonly rows: readonly (Row & { readonly first?: number })[] }
+  /** Drawn inside the nodes of the cluster. A row's label is its node, and the title is the legend. */
+  | { readonly kind: 'nodes'; readonly rows: readonly Row[] }
   | { readonly kind: 'table'; readonly columns: readonly string[]; readonly rows: readonly Row[] }
   /** The first cell leaves next. Free places are drawn up to `capacity`. */
   | { readonly kind: 'queue'; readonly rows: readonly (Row & { readonly capacity?: number })[] }
@@ -80,4 +82,14 @@ export interface Lesson {
   /** Draws any world of any scope and setting, in which nodes may be down. */
   readonly picture?: (world: World) => readonly Widget[];
   readonly charts?: readonly Chart[];
+  /** The upper of the cluster's two rows. Default: each node is drawn opposite its peers. */
+  readonly upperNodes?: readonly string[];
+  /** A short label for a message, given the world in which it has just been sent. Default: its type. */
+  readonly messageText?: (message: never, world: World) => string | undefined;
+  /** A short text for an operation, such as `x=1`. Default: all its fields. */
+  readonly operationText?: (operation: never) => string | undefined;
+  /** The same for an output other than null. */
+  readonly outputText?: (output: never, operation: never) => string | undefined;
+  /** Once a check has failed: the operations that contradict each other, as indices into the history. An `object` needs none. */
+  readonly conflict?: (world: World) => readonly number[];
 }

@@ -18,7 +18,7 @@ import { type Address, packEvents, readAddress, runOf, writeAddress } from './ad
 import { clearChecks, showChecks } from './checks.ts';
 import { type ChosenRun, chosenRun } from './chosen-run.ts';
 import { copyFrom, fill, onClick, one } from './dom.ts';
-import { atArrow, atGap, atNode, type Choice } from './faults.ts';
+import { atArrow, atCluster, atGap, type Choice } from './faults.ts';
 import { markSolved } from './protocol.ts';
 import { Stepper } from './stepper.ts';
 
@@ -49,6 +49,10 @@ export class Explore {
     this.#first = stories.find(({ name }) => name === taught[0]) ?? stories[0];
     this.#stepper = new Stepper(one('#stage .stepper'), {
       hasFaults: true,
+      onFault: (target) => {
+        const { play, world } = this.#now();
+        void this.#take(atCluster(play.session.scope, world, target));
+      },
       onMove: () => this.#moved(),
       onEnd: () => this.#extend(),
     });
@@ -225,7 +229,6 @@ export class Explore {
   #listenForFaults(): void {
     const [stage, menu] = [one('#stage'), one('#menu')];
     const scope = () => this.#now().play.session.scope;
-    onClick(stage, 'node', (node) => void this.#take(atNode(scope(), this.#now().world, node)));
     onClick(stage, 'gap', (count) => {
       const left = this.#shown?.diagram.lanes.slice(0, Number(count)).map(({ node }) => node);
       void this.#take(atGap(scope(), this.#now().world, left ?? []));

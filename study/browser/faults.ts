@@ -1,15 +1,15 @@
 /** The faults that a reader injects by clicking on the diagram: on a node, on the gap between two lanes, or on a message. */
 import type { Scope } from '../../harness/conformance/model.ts';
 import type { Arrow } from '../../harness/conformance/report/scene.ts';
-import { showValue } from '../../harness/simulation/describe.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';
+import { isMessageOf } from '../player/cluster.ts';
 import { type Option, optionsIn } from '../player/options.ts';
 
 /** The events, or why there are none. */
 export type Choice = readonly Event[] | string;
 
-export function atNode(scope: Scope, world: World, node: string): Choice {
+function atNode(scope: Scope, world: World, node: string): Choice {
   const option = optionsIn(scope, world).find(
     (each) => each.node === node && /^(crash|restart)$/.test(each.event.type),
   );
@@ -31,12 +31,14 @@ export function atGap(scope: Scope, world: World, left: readonly string[]): Choi
 
 /** What can happen to the message of an arrow now. */
 export function atArrow(scope: Scope, world: World, arrow: Arrow): readonly Option[] {
-  return optionsIn(scope, world).filter(({ event }) => {
-    if (!('message' in event)) return false;
-    const { type, source, dest, ...content } = event.message;
-    const route = [type, source, dest, showValue(content)];
-    return [arrow.label, arrow.source, arrow.dest, arrow.content].every(
-      (each, i) => each === route[i],
-    );
-  });
+  return optionsIn(scope, world).filter(
+    ({ event }) => 'message' in event && isMessageOf(arrow, event.message),
+  );
+}
+
+/** What a click on the cluster picture does to a node or a message. */
+export function atCluster(scope: Scope, world: World, target: string | Arrow): Choice {
+  if (typeof target === 'string') return atNode(scope, world, target);
+  const drop = atArrow(scope, world, target).find(({ event }) => event.type === 'drop');
+  return drop === undefined ? `In this model, ${target.label} cannot be lost here.` : [drop.event];
 }

@@ -6,8 +6,9 @@ import type { Play } from '../player/player.ts';
 import { writeAddress } from './address.ts';
 import { showChecks } from './checks.ts';
 import { all, fill, onClick, one } from './dom.ts';
+import { showFigure } from './figure.ts';
 import { protocolBugs, protocolData, protocolPlayer } from './protocol.ts';
-import { Stepper } from './stepper.ts';
+import type { Stepper } from './stepper.ts';
 import { startWorker } from './worker.ts';
 
 export function startLesson(): void {
@@ -66,8 +67,7 @@ async function startRun(figure: HTMLElement): Promise<Stepper | undefined> {
       });
   };
   link.hidden = false;
-  const stepper = new Stepper(one('.stepper', figure), { onMove });
-  stepper.show(playback);
+  const stepper = showFigure(figure, { play, playback, onMove });
   figure.dataset.unmatched = JSON.stringify(playback.unmatched);
   return stepper;
 }

@@ -1,35 +1,44 @@
 /** Shows a playback in the markup of page/stepper-view.ts, and handles its controls. */
 import { markup } from '../../harness/conformance/report/markup.ts';
+import type { Arrow } from '../../harness/conformance/report/scene.ts';
+import { travelMilliseconds } from '../page/cluster-view.ts';
 import { diagramView, headsView } from '../page/diagram-view.ts';
 import { sequenceView } from '../page/sequence-view.ts';
 import { frameParts } from '../page/stepper-view.ts';
-import type { Playback } from '../player/playback.ts';
+import type { Frame, Playback } from '../player/playback.ts';
 import { all, fill, isTyping, onClick, one } from './dom.ts';
 
 export interface StepperOptions {
   readonly onMove?: (stop: number) => void;
   /** Called when playing reaches the last stop. Resolves to true if it has made the run longer. */
   readonly onEnd?: () => Promise<boolean>;
+  /** Called for a click on a node, or on a message of the cluster. */
+  readonly onFault?: (target: string | Arrow) => void;
   /** Nodes, gaps and messages of the diagram can be clicked. */
   readonly hasFaults?: boolean;
 }
 
-/** How long a stop is shown at normal speed, and how much longer for each character of its caption. */
-const stopMilliseconds = 1_100;
-const characterMilliseconds = 35;
+/** How long a stop is shown at normal speed after its messages have travelled, and how much longer for each character of its caption. */
+const stopMilliseconds = 600;
+const characterMilliseconds = 40;
 
 export class Stepper {
   readonly #root: HTMLElement;
   readonly #options: StepperOptions;
   #playback: Playback | undefined;
   #stop = 0;
-  #captionLength = 0;
+  #frame: Frame | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(root: HTMLElement, options: StepperOptions = {}) {
     this.#root = root;
     this.#options = options;
     onClick(root, 'stop', (stop) => this.#jump(Number(stop)));
+    onClick(root, 'node', (node) => options.onFault?.(node));
+    onClick(root, 'flight', (index) => {
+      const flight = this.#frame?.cluster?.flights[Number(index)];
+      if (flight !== undefined) options.onFault?.(flight.arrow);
+    });
     onClick(root, 'do', (what) => {
       if (what === 'play') this.#toggle();
       else if (what === 'back' || what === 'forth')
@@ -49,6 +58,10 @@ export class Stepper {
     return this.#stop;
   }
 
+  get #speed(): number {
+    return Number(one<HTMLSelectElement>('.bar select', this.#root).value);
+  }
+
   show(playback: Playback, stop = 0): void {
     const root = this.#root;
     const { timeline, length } = playback;
@@ -61,7 +74,6 @@ export class Stepper {
     );
     one<HTMLFieldSetElement>('.bar', root).disabled = false;
     one<HTMLInputElement>('.bar input', root).max = String(length);
-    one('.depth', root).hidden = false;
     this.go(stop);
   }
 
@@ -72,8 +84,10 @@ export class Stepper {
     const stop = wanted >= length ? (loop ?? length - 1) : Math.max(0, wanted);
     const frame = playback.frame(stop);
     const parts = frameParts(frame);
+    root.classList.toggle('moving', stop === this.#stop + 1);
+    root.style.setProperty('--speed', String(this.#speed));
     this.#stop = stop;
-    this.#captionLength = frame.caption?.length ?? 0;
+    this.#frame = frame;
     for (const [name, content] of Object.entries(parts))
       fill(one(`[data-part=${name}]`, root), content);
     one('.variables', root).hidden = parts.state === undefined;
@@ -104,9 +118,12 @@ export class Stepper {
       if (stop === this.#stop) current = row;
     }
     if (current === undefined) return;
-    const top = current.getBoundingClientRect().top - list.getBoundingClientRect().top;
-    if (top < 0.15 * list.clientHeight || top + current.offsetHeight > 0.8 * list.clientHeight)
-      list.scrollTop += top - 0.4 * list.clientHeight;
+    // The list may reach below the window.
+    const box = list.getBoundingClientRect();
+    const height = Math.min(box.height, Math.max(4 * current.offsetHeight, innerHeight - box.top));
+    const top = current.getBoundingClientRect().top - box.top;
+    if (top < 0.15 * height || top + current.offsetHeight > 0.8 * height)
+      list.scrollTop += top - 0.4 * height;
   }
 
   #jump(stop: number): void {
@@ -122,6 +139,7 @@ export class Stepper {
 
   playFromStart(): void {
     this.#jump(0);
+    this.#root.classList.add('moving');
     one('[data-do=play]', this.#root).textContent = 'Pause';
     this.#advanceLater();
   }
@@ -145,8 +163,10 @@ export class Stepper {
   }
 
   #advanceLater(): void {
-    const speed = Number(one<HTMLSelectElement>('.bar select', this.#root).value);
-    const delay = (stopMilliseconds + characterMilliseconds * this.#captionLength) / speed;
+    const { caption = '', cluster } = this.#frame ?? {};
+    const travel = cluster === undefined ? stopMilliseconds : travelMilliseconds(cluster);
+    const delay =
+      (travel + stopMilliseconds + characterMilliseconds * caption.length) / this.#speed;
     this.#timer = setTimeout(() => void this.#advance(false), delay);
   }
 

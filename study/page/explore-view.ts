@@ -6,7 +6,7 @@ import { type Located, severityOf, worstOf } from '../player/observe.ts';
 import type { Option } from '../player/options.ts';
 import type { Play } from '../player/player.ts';
 import { verdictOf } from '../player/verdicts.ts';
-import { sentence } from '../player/words.ts';
+import { sentence, showAsked } from '../player/words.ts';
 import { diffView, spaced } from './step-view.ts';
 import { wordsMarkup } from './text.ts';
 
@@ -58,10 +58,15 @@ function endingView({ kind, name, summary }: NonNullable<Bug['ending']>): Markup
 
 /** The options by node. A group with many of them is folded. */
 export function optionsView(options: readonly Option[]): Markup {
-  const buttons = options.map(({ node, kind, label }, index) => ({
-    node,
-    view: markup`<button type="button" class="${kind}" data-option="${index}" title="${label}">${label}</button>`,
-  }));
+  const buttons = options.map(({ node, kind, label, event }, index) => {
+    // Only their content tells two messages of one type apart.
+    const alike = options.filter((each) => each.node === node && each.label === label);
+    const route = { type: undefined, source: undefined, dest: undefined };
+    const content =
+      alike.length > 1 && 'message' in event && showAsked({ ...event.message, ...route });
+    const view = markup`<button type="button" class="${kind}" data-option="${index}" title="${label}">${label}${content && markup` <small>${content}</small>`}</button>`;
+    return { node, view };
+  });
   const groups = [...new Set(options.map(({ node }) => node))].sort().map((node) => {
     const own = buttons.filter((each) => each.node === node).map(({ view }) => view);
     return markup`<div><dt>${node || 'network'}</dt><dd><p class="chips">${own.slice(0, optionsMax)}</p>${

@@ -10,6 +10,7 @@ type IsNew = (place: string, cell: Cell) => boolean;
 
 export function pictureView(picture: readonly Drawing[], previous: readonly Drawing[]): Markup {
   return markup`${picture.map((drawing, index) => {
+    if (drawing.kind === 'nodes') return undefined;
     const before = previous[index]?.kind === drawing.kind ? cellsOf(previous[index]) : undefined;
     const isNew: IsNew = (place, cell) => before !== undefined && !before.has(keyOf(place, cell));
     return markup`<section class="widget ${drawing.kind}"><h5>${drawing.title}</h5>${widgetView(drawing, isNew)}</section>`;
@@ -33,7 +34,7 @@ function cellsOf(drawing: Drawing): ReadonlySet<string> {
   );
 }
 
-function widgetView(drawing: Drawing, isNew: IsNew): Markup {
+function widgetView(drawing: Exclude<Drawing, Of<'nodes'>>, isNew: IsNew): Markup {
   switch (drawing.kind) {
     case 'log':
       return logView(drawing, isNew);
@@ -63,7 +64,7 @@ export function colourOf(group: Cell['group']): string {
   return `var(--tone-${Math.abs(Math.round(codes.reduce((sum, code) => sum + code, 0))) % 8})`;
 }
 
-function cellView({ text, group, tone }: Cell, isNew = false, style = ''): Markup {
+export function cellView({ text, group, tone }: Cell, isNew = false, style = ''): Markup {
   if (text === '' && group === undefined && style === '') return markup``;
   return markup`<span class="cell ${tone}${isNew && ' lit'}" style="--c:${colourOf(group)};${style}" title="${text}">${text}</span>`;
 }

@@ -1,31 +1,42 @@
 /** The stepper: controls, a timeline, and the parts that show one frame. browser/stepper.ts fills the parts. */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
-import type { ClientOperation, Frame, Lamp, Verdict, View } from '../player/playback.ts';
+import type { Frame, Lamp, Verdict, View } from '../player/playback.ts';
 import type { StateTable } from '../player/state-tables.ts';
+import { clusterView } from './cluster-view.ts';
+import { historyView } from './history-view.ts';
 import { pictureView } from './picture-view.ts';
 import { captionMarkup } from './sequence-view.ts';
 import { changeList, sourcesView, spaced } from './step-view.ts';
 import { valueMarkup, wordsMarkup } from './text.ts';
 
-/** `more` is added below the frame, and opens its details. */
+/** A lesson's figure has its `timeline` from the start, folded below the frame. `more` is added there, and opens the details. */
 export function stepperView(timeline?: Markup, more?: Markup): Markup {
   const open = more && markup` open`;
-  return markup`<div class="stepper${more && ' full'}"><fieldset class="bar" disabled><button type="button" class="primary" data-do="play">Play</button><button type="button" data-do="back" aria-label="Previous step">←</button><button type="button" data-do="forth" aria-label="Next step">→</button><input type="range" min="1" max="2" value="1" aria-label="Step"><span class="count"></span><select aria-label="Speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="3">3×</option><option value="10">10×</option></select></fieldset>
-<div class="timeline">${timeline}</div>
-<div class="scene"><div data-part="sentence" aria-live="polite"><p class="waiting">Loading the run …</p></div><div data-part="verdicts"></div><div data-part="picture"></div><div data-part="lamps"></div></div>
-<div class="depth" hidden><details${open}><summary>Specification and code<span data-part="actions"></span></summary><div data-part="sources"></div></details><details class="variables"${open}><summary>Variables of the specification</summary><div data-part="state"></div></details>${more}</div></div>`;
+  const lamps = markup`<div data-part="lamps"></div>`;
+  const steps = markup`<div class="timeline">${timeline}</div>`;
+  const folded =
+    timeline &&
+    markup`<details class="steps"><summary>Sequence diagram</summary>${steps}</details><details><summary>Properties</summary>${lamps}</details>`;
+  return markup`<div class="stepper${more && ' full'}${timeline && ' told'}"><fieldset class="bar" disabled><button type="button" class="primary" data-do="play">Play</button><button type="button" data-do="back" aria-label="Previous step">←</button><button type="button" data-do="forth" aria-label="Next step">→</button><input type="range" min="1" max="2" value="1" aria-label="Step"><span class="count"></span><select aria-label="Speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="3">3×</option><option value="10">10×</option></select></fieldset>
+${!timeline && steps}
+<div class="scene"><div data-part="sentence" aria-live="polite"><p class="waiting">Loading the run …</p></div><div class="pictures"><div data-part="cluster"></div><div><div data-part="verdicts"></div><div data-part="picture"></div></div></div>${!timeline && lamps}</div>
+<div class="depth">${folded}${more}<details${open}><summary>Specification and code<span data-part="actions"></span></summary><div data-part="sources"></div></details><details class="variables"${open}><summary>Variables of the specification</summary><div data-part="state"></div></details></div></div>`;
 }
 
 /** The markup of each part of the stepper. */
 export function frameParts(frame: Frame): Readonly<Record<string, Markup | undefined>> {
-  const { pairs, verdicts, lamps, tables, picture, correct } = frame;
+  const { pairs, verdicts, lamps, tables, picture, correct, cluster } = frame;
+  const legend = picture.find(({ kind }) => kind === 'nodes')?.title;
   const isDrawn = picture.length > 0 || correct !== undefined;
   return {
     sentence: sentenceView(frame),
+    cluster:
+      cluster &&
+      markup`${clusterView(cluster, frame)}<p class="key">${legend} <span role="status">Click a node to crash it, or a message to drop it.</span></p>`,
     verdicts: markup`${verdicts.map(verdictView)}`,
     picture: isDrawn
       ? worldView(frame)
-      : markup`<div class="tables">${tables.map(tableView)}</div>${clientsView(frame.clients)}`,
+      : markup`<div class="tables">${tables.map(tableView)}</div>${historyView(frame.clients)}`,
     lamps: lampsView(lamps),
     actions: markup`${pairs.map(({ action }) => markup`<code>${action.replace(/\(.*/, '')}</code>`)}`,
     sources: sourcesView(frame),
@@ -53,7 +64,7 @@ function lampsView(lamps: readonly Lamp[]): Markup {
 function worldView(frame: Frame): Markup {
   const { correct, previous } = frame;
   const side = ({ picture, clients }: View, before: View['picture'], other?: View) =>
-    markup`<div class="widgets">${pictureView(picture, before)}${clientsView(clients, other?.clients)}</div>`;
+    markup`<div class="widgets">${pictureView(picture, before)}${historyView(clients, other?.clients)}</div>`;
   if (correct === undefined) return side(frame, previous);
   const { differences } = correct;
   return markup`<div class="beside"><section><h4 class="with">With the bug</h4>${side(frame, previous, correct)}</section><section><h4 class="without">Without it, after the same events</h4>${side(correct, [], frame)}</section></div>${
@@ -61,28 +72,6 @@ function worldView(frame: Frame): Markup {
     differences.length > 0 &&
     markup`<section class="widget"><h5>The state without the bug → with it</h5><div class="differences">${changeList(differences)}</div></section>`
   }`;
-}
-
-const operationsMax = 4;
-
-/** The latest operations, and those whose outcome is not the same in `others`. */
-function clientsView(
-  all: readonly ClientOperation[],
-  others?: readonly ClientOperation[],
-): Markup | undefined {
-  const rows = all
-    .map((each, index) => ({
-      ...each,
-      index,
-      differs: others && others[index]?.outcome !== each.outcome,
-    }))
-    .filter(({ index, differs }) => differs || index >= all.length - operationsMax)
-    .slice(-2 * operationsMax);
-  if (rows.length === 0) return undefined;
-  return markup`<section class="widget calls"><h5>What clients see</h5><ul class="clients">${rows.map(
-    ({ client, operation, outcome, differs }) =>
-      markup`<li${differs && markup` class="lit"`}><b>${client}</b><span>${valueMarkup(operation)} → ${outcome === '' ? markup`<i>waiting</i>` : valueMarkup(outcome)}</span></li>`,
-  )}</ul></section>`;
 }
 
 function tableView({ columns, rows }: StateTable): Markup {

@@ -5,10 +5,11 @@
 import { alignmentOf, type StepFacts } from './alignment.ts';
 import { framesOf } from './frames.ts';
 import { worstOf } from './observe.ts';
-import type { Playback } from './playback.ts';
+import type { Frame, Playback } from './playback.ts';
 import type { Play } from './player.ts';
 import type { Sequence, SequenceRow } from './sequence.ts';
 import { actionsAt, sessionsOf } from './step-actions.ts';
+import { verdictOf } from './verdicts.ts';
 import { sentence } from './words.ts';
 
 export interface Figure extends Playback {
@@ -36,12 +37,32 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
   // The last row of each stop decides its step and its caption.
   const last = [...new Map(rows.map(({ stop }, row) => [stop, row])).values()];
   const stops = last.map((row) => steps[row] ?? 0);
-  const frame = framesOf(play, stops);
-  const captions = last.map((row) => captionOf(rows[row] as SequenceRow, play.run.initial.nodes));
+  const { nodes } = play.run.initial;
+  const frameAt = framesOf(
+    play,
+    stops,
+    sequence.lanes.filter((lane) => nodes.has(lane)),
+  );
+  // A lesson makes one point at a time: one verdict, and the comparison with the correct code at the end.
+  const frame = (stop: number): Frame => {
+    const [whole, row] = [frameAt(stop), rows[last[stop] ?? 0] as SequenceRow];
+    const isLast = stop === stops.length - 1;
+    const wanted = row.text.includes('NOT ALLOWED') ? 'specification' : 'invariant';
+    return {
+      ...whole,
+      ...(row.kind === 'note' && row.text.includes(' ') && { sentence: [], occasion: undefined }),
+      caption: captionOf(row, nodes),
+      verdicts:
+        isLast && worst !== undefined
+          ? [verdictOf(worst, play.data.properties)]
+          : whole.verdicts.filter(({ kind }) => kind === wanted).slice(0, 1),
+      correct: isLast ? whole.correct : undefined,
+    };
+  };
   return {
     timeline: { ...sequence, rows },
     length: stops.length,
-    frame: (stop) => ({ ...frame(stop), caption: captions[stop] }),
+    frame,
     stops,
     unmatched,
   };

@@ -4,21 +4,22 @@ import { abstractionOf } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Session } from '../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../harness/conformance/model.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
-import { showValue } from '../../harness/simulation/describe.ts';
 import { keyOf } from '../../harness/simulation/key.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import type { State } from '../../harness/tla/spec.ts';
 import { changesIn } from './changes.ts';
+import { clusterOf } from './cluster.ts';
+import type { TaggedFunction } from './data.ts';
 import { causeOf, diagramOf } from './diagram.ts';
+import { type ClientOperation, conflictOf, historyOf } from './history.ts';
 import { isFault } from './options.ts';
 import { passageOf } from './passages.ts';
-import type { ClientOperation, Drawing, Frame, Playback } from './playback.ts';
+import type { Drawing, Frame, Pair, Playback } from './playback.ts';
 import type { Play } from './player.ts';
 import { occasionOf, sentenceOf } from './sentences.ts';
 import { stateTables } from './state-tables.ts';
 import { actionsAt } from './step-actions.ts';
 import { lampsAt, verdictOf } from './verdicts.ts';
-import { showAsked } from './words.ts';
 
 /**
  * The steps in which the specification moves, something fails, or a client or the network sees something. The steps
@@ -47,20 +48,25 @@ function isUndeliverable(event: Applied['event'], { nodes }: World): boolean {
 /** `stops` are indices of steps, in order. */
 export function runPlayback(play: Play, stops: readonly number[]): Playback {
   const states = stops.map((index) => stateOf(play.session, worldAt(play, index)));
-  return {
-    timeline: diagramOf(play, stops, [stateOf(play.session, play.run.initial), ...states]),
-    length: stops.length,
-    frame: framesOf(play, stops),
-  };
+  const timeline = diagramOf(play, stops, [stateOf(play.session, play.run.initial), ...states]);
+  const all = [...play.run.initial.nodes.keys()];
+  const nodes = all.length <= nodesMax ? all : timeline.lanes.map(({ node }) => node);
+  return { timeline, length: stops.length, frame: framesOf(play, stops, nodes) };
 }
+
+/** Of a larger cluster, only the nodes that take part are drawn. */
+const nodesMax = 6;
 
 const worldAt = ({ run }: Play, index: number): World => run.steps[index]?.after ?? run.initial;
 
-/** Several stops may be at one step. */
-export function framesOf(play: Play, stops: readonly number[]): (stop: number) => Frame {
+/** Several stops may be at one step. `nodes` are those of the cluster picture. */
+export function framesOf(
+  play: Play,
+  stops: readonly number[],
+  nodes: readonly string[],
+): (stop: number) => Frame {
   const { data, session, model, run, findings, counterpart } = play;
   const variables = new Map(data.variables);
-  const texts = { texts: new Map(data.texts), variables };
   const pictureAt = pictures(
     model,
     stops.map((index) => worldAt(play, index)),
@@ -71,6 +77,7 @@ export function framesOf(play: Play, stops: readonly number[]): (stop: number) =
     stops.map((index) => counterpart?.worlds[index] ?? run.initial),
     false,
   );
+  const clusterAt = clusterOf(play, nodes);
   return (stop) => {
     const index = stops[stop] ?? 0;
     const step = run.steps[index] as Applied;
@@ -82,23 +89,18 @@ export function framesOf(play: Play, stops: readonly number[]): (stop: number) =
       after,
     });
     const ran = play.functionsOf(step);
-    const actions = actionsAt(play, index);
-    const distinct = actions.filter(
-      ({ name }, i) => actions.findIndex((each) => each.name === name) === i,
-    );
-    const pairs = distinct.map(({ name, text, spec }) => ({
-      action: text,
-      spec: passageOf(spec, name, texts),
-      // An interrupted or refused step may have left no mark.
-      code: [...data.functions, ...ran].findLast(({ action }) => action === name),
-    }));
+    const pairs = pairsAt(play, index, ran);
     const beside = counterpart?.worlds[index];
     const hasDiverged =
       findings.some((each) => each.index <= index) ||
       (beside && keyOf(clientsIn(beside)) !== keyOf(clientsIn(step.after)));
     const correct = hasDiverged && beside;
+    const conflict = findings.flatMap((each) =>
+      each.index <= index ? conflictOf(each.found, step.after, model.lesson) : [],
+    );
     return {
-      sentence: sentenceOf(step, run.steps[causeOf(run.steps, stops, stop) ?? -1]),
+      cluster: clusterAt(since, index),
+      sentence: sentenceOf(step, run.steps[causeOf(run.steps, stops, stop) ?? -1], model.lesson),
       occasion: occasionOf(step),
       pairs,
       alone: pairs.length > 0 ? undefined : ran.at(-1),
@@ -106,7 +108,7 @@ export function framesOf(play: Play, stops: readonly number[]): (stop: number) =
       tables: stateTables(change(worldAt(play, since)), [...step.after.nodes.keys()]),
       picture: pictureAt(stop),
       previous: pictureAt(stop - 1),
-      clients: clientsIn(step.after),
+      clients: historyOf(step.after, model.lesson, conflict),
       lamps: lampsAt(play, index, after),
       verdicts: findings
         .filter((each) => since < each.index && each.index <= index)
@@ -115,7 +117,7 @@ export function framesOf(play: Play, stops: readonly number[]): (stop: number) =
       correct: correct
         ? {
             picture: correctAt(stop),
-            clients: clientsIn(correct),
+            clients: historyOf(correct, model.lesson),
             differences: changesIn(change(correct), variables).flatMap(({ category, spec }) =>
               category === 'network' ? [] : spec,
             ),
@@ -123,6 +125,21 @@ export function framesOf(play: Play, stops: readonly number[]): (stop: number) =
         : undefined,
     };
   };
+}
+
+function pairsAt(play: Play, index: number, ran: readonly TaggedFunction[]): readonly Pair[] {
+  const { data } = play;
+  const texts = { texts: new Map(data.texts), variables: new Map(data.variables) };
+  const actions = actionsAt(play, index);
+  const distinct = actions.filter(
+    ({ name }, i) => actions.findIndex((each) => each.name === name) === i,
+  );
+  return distinct.map(({ name, text, spec }) => ({
+    action: text,
+    spec: passageOf(spec, name, texts),
+    // An interrupted or refused step may have left no mark.
+    code: [...data.functions, ...ran].findLast(({ action }) => action === name),
+  }));
 }
 
 /** Undefined if faulty code has reached a state that the mapping cannot read. Hidden variables are shown as `"?"`. */
@@ -169,16 +186,13 @@ function pictures(
     });
 }
 
-export function clientsIn({ history }: World): readonly ClientOperation[] {
-  return history.map(({ process: client, operation, outcome }) => {
-    const known = { client, operation: showAsked(operation) };
-    if (outcome === undefined) return { ...known, outcome: '' };
-    // Many writes return null too, but only for a read is that an answer.
-    const nothing = /^(get|read|lookup)/.test(known.operation) ? null : 'ok';
-    if (outcome.type === 'ok') return { ...known, outcome: showValue(outcome.output ?? nothing) };
-    return {
-      ...known,
-      outcome: `${outcome.type === 'fail' ? 'failed' : 'unknown'}: ${outcome.reason}`,
-    };
-  });
+/** What clients have seen, without its times, so that two runs can be compared. */
+export function clientsIn(
+  world: World,
+): readonly Pick<ClientOperation, 'client' | 'operation' | 'outcome'>[] {
+  return historyOf(world, undefined).map(({ client, operation, outcome }) => ({
+    client,
+    operation,
+    outcome,
+  }));
 }

@@ -4,8 +4,10 @@
  */
 import type { Widget } from '../../harness/conformance/lesson.ts';
 import type { ChangeRow } from './changes.ts';
+import type { Cluster } from './cluster.ts';
 import type { ChangedFunction, FindingKind, Passage, TaggedFunction } from './data.ts';
 import type { Diagram } from './diagram.ts';
+import type { ClientOperation } from './history.ts';
 import type { Sequence } from './sequence.ts';
 import type { StateTable } from './state-tables.ts';
 import type { Words } from './words.ts';
@@ -54,13 +56,6 @@ export type Drawing =
       readonly length: number;
     };
 
-export interface ClientOperation {
-  readonly client: string;
-  readonly operation: string;
-  /** Empty while the operation is open. */
-  readonly outcome: string;
-}
-
 /** The state of a system as its picture, and as its clients have seen it. */
 export interface View {
   readonly picture: readonly Drawing[];
@@ -68,6 +63,8 @@ export interface View {
 }
 
 export interface Frame extends View {
+  /** Absent in a counterexample. */
+  readonly cluster?: Cluster;
   readonly sentence: Words;
   readonly occasion?: Words | undefined;
   /** The README's note on this step. */

@@ -1,22 +1,35 @@
 /** English descriptions of a step, and of the events that could happen next. */
+import type { Lesson } from '../../harness/conformance/lesson.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import { describeEvent } from '../../harness/simulation/describe.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { Effect, Envelope } from '../../impl/protocol.ts';
+import { operationText } from './history.ts';
 import { code, listed, showAsked, strong, value, type Words } from './words.ts';
 
 /** `tm receives Yes from rm1`. `cause` is the step that began the sync that this step completes. */
-export function sentenceOf({ event, node, effects, ignored }: Applied, cause?: Applied): Words {
+export function sentenceOf(
+  { event, node, effects, ignored }: Applied,
+  cause?: Applied,
+  lesson?: Lesson,
+): Words {
   const cut = 'crashAfter' in event && event.crashAfter !== undefined;
   const end = cut ? [', and ', strong('crashes'), ' before it has finished'] : [];
   const words =
     cause === undefined || event.type !== 'sync' || event.outcome !== undefined
-      ? mainClause(event, node, effects)
-      : [...mainClause(cause.event, node, []), ', writes to disk', ...andSends(effects)];
+      ? mainClause({ event, node, effects }, lesson)
+      : [
+          ...mainClause({ ...cause, effects: [] }, lesson),
+          ', writes to disk',
+          ...andSends(effects),
+        ];
   return [...words, ...(ignored && !cut ? [', and ignores it'] : []), ...end];
 }
 
-function mainClause(event: Event, node: string, effects: readonly Effect[]): Words {
+function mainClause(
+  { event, node, effects }: Pick<Applied, 'event' | 'node' | 'effects'>,
+  lesson: Lesson | undefined,
+): Words {
   switch (event.type) {
     case 'deliver':
       return [strong(event.message.dest), ' receives ', ...nameOf(event.message)];
@@ -31,7 +44,7 @@ function mainClause(event: Event, node: string, effects: readonly Effect[]): Wor
         : [strong(node), ' times out: ', code(event.timer)];
     }
     case 'call':
-      return [strong(node), ' invokes ', value(showAsked(event.operation))];
+      return [strong(node), ' invokes ', value(operationText(event.operation, lesson))];
     case 'input':
       return [strong(node), ' receives the input ', value(showAsked(event.input))];
     case 'crash':

@@ -25,12 +25,19 @@ export function listed(parts: readonly Part[]): Words {
   });
 }
 
-/** `{type: put, key: x}` as `put key=x`. */
+/** `{type: put, key: x}` as `put key=x`. A part of several words stands in parentheses, and fields without a value are left out. */
 export function showAsked(asked: unknown): string {
-  if (typeof asked !== 'object' || asked === null) return showValue(asked);
-  const { type, ...rest } = asked as { readonly type?: unknown };
-  const fields = Object.entries(rest).map(([name, value]) => `${name}=${showValue(value)}`);
-  return [...(type === undefined ? [] : [String(type)]), ...fields].join(' ');
+  if (typeof asked !== 'object') return showValue(asked);
+  const part = (each: unknown): string => {
+    const text = showAsked(each);
+    return typeof each === 'object' && /[ =]/.test(text) ? `(${text})` : text;
+  };
+  if (Array.isArray(asked)) return asked.map(part).join(', ') || 'none';
+  const { type, ...rest } = (asked ?? {}) as { readonly type?: unknown };
+  const fields = Object.entries(rest).flatMap(([name, each]) =>
+    each === undefined ? [] : each === true ? name : `${name}=${part(each)}`,
+  );
+  return [...(type === undefined ? [] : [String(type)]), ...fields].join(' ') || 'none';
 }
 
 export function plainText(words: Words): string {

@@ -122,9 +122,9 @@ function testStage(page: () => Page): void {
 
   test('crashes and restarts a node that is clicked', async () => {
     await follow(page(), '#view=explore');
-    await clickFor(page(), '[data-node=client]');
+    await clickFor(page(), '#stage [data-node=client]');
     expect(await sentence()).toBe('client crashes');
-    await clickFor(page(), '[data-node=client]');
+    await clickFor(page(), '#stage [data-node=client]');
     expect(await sentence()).toBe('client restarts from its disk');
   });
 

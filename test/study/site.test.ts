@@ -3,6 +3,7 @@ import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { selectedProtocols } from '../selected-protocols.ts';
 import { testFeatures } from './features.ts';
+import { testFigures } from './figures.ts';
 import {
   attributesOf,
   clickFor,
@@ -129,4 +130,5 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
 });
 
 describe.skipIf(isSkipped)(`any page${skipNote}`, () => testFeatures(site));
+describe.skipIf(isSkipped)(`a figure${skipNote}`, () => testFigures(site));
 describe.skipIf(isSkipped)(`the site${skipNote}`, () => testWaysIn(site));

@@ -78,7 +78,7 @@ type Open = { -readonly [Key in keyof Arrow]: Arrow[Key] };
  * Matches each delivery with its send. Equal copies are indistinguishable, so the oldest is assumed to arrive first. In
  * a `set` network a message stays deliverable, and each further delivery gets its own arrow from the same send.
  */
-function arrowsOf(steps: readonly Applied[]): readonly Arrow[] {
+export function arrowsOf(steps: readonly Applied[]): readonly Arrow[] {
   const arrows: Open[] = [];
   const inFlight = new Map<string, Open[]>();
   const addArrow = (message: Envelope, sent: number): Open => {

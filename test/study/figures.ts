@@ -1,0 +1,72 @@
+/** The cluster and the history in a lesson's figure, tested on the page of two-phase commit. site.test.ts runs it. */
+import type { Page } from 'puppeteer-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { clickFor, follow, type Site, startFigures, textOf, textsOf } from './open-site.ts';
+
+const press = (page: Page, figure: string, key: string) =>
+  page.$eval(
+    `${figure} .stepper`,
+    (stepper, key) => stepper.dispatchEvent(new KeyboardEvent('keydown', { key })),
+    key,
+  );
+
+/** Takes the second step of the first figure, and counts the animations that it starts. */
+async function animationsOf(page: Page): Promise<number> {
+  await press(page, 'figure.run', 'Home');
+  return page.$eval('figure.run .stepper', (stepper) => {
+    stepper.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }));
+    return stepper.getAnimations({ subtree: true }).length;
+  });
+}
+
+export function testFigures(site: Site): void {
+  let page: Page;
+  beforeAll(async () => {
+    page = await site.open('two-phase-commit.html');
+  });
+  afterAll(() => page?.close());
+
+  test('plays by itself if it is the first, unless the reader prefers reduced motion', async () => {
+    await page.$eval('figure.run', (figure) => figure.scrollIntoView());
+    await page.waitForFunction(() =>
+      /^[2-9]/.test(document.querySelector('figure.run .count')?.textContent ?? ''),
+    );
+    expect(await animationsOf(page)).toBeGreaterThan(0);
+    await page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
+    await page.reload();
+    await page.waitForSelector('figure.run[data-unmatched]');
+    await page.evaluate(
+      'new Promise((go) => requestAnimationFrame(() => requestAnimationFrame(go)))',
+    );
+    expect(await textOf(page, 'figure.run [data-do=play]')).toBe('Play');
+    expect(await animationsOf(page)).toBe(0);
+  });
+
+  test('marks the two operations that contradict each other', async () => {
+    const figure = 'figure[data-bug*="times out"]';
+    await startFigures(page);
+    expect(await textsOf(page, `${figure} .conflict`)).toEqual([]);
+    await press(page, figure, 'End');
+    expect(await textsOf(page, `${figure} .conflict strong`)).toEqual([
+      expect.stringMatching(/committed|new/),
+      'old',
+    ]);
+  });
+
+  test('continues in Explore when a node or a message is clicked', async () => {
+    await press(page, 'figure[data-scenario]', 'Home');
+    await clickFor(page, 'figure[data-scenario] [data-node=tm]');
+    expect(await textsOf(page, '#stage .node.down b')).toEqual(['tm']);
+    await clickFor(page, '#stage [data-flight]');
+    expect(await textOf(page, '#stage .now')).toMatch(/^The network loses/);
+    expect(await textsOf(page, '#stage .flight.lost')).toHaveLength(1);
+  });
+
+  test('keeps the current step of a long run in the window', async () => {
+    await follow(page, '#view=explore');
+    await page.keyboard.press('End');
+    expect(await (await page.$('#stage .rows [aria-current]'))?.isIntersectingViewport()).toBe(
+      true,
+    );
+  });
+}

@@ -1,5 +1,5 @@
 /** Clock synchronization: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
+import { defineModel, nodeNames, usualFaults, withSetup } from 'lockstep/model';
 import type { Clock } from '../../impl/clock-sync/clock.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';
 import { type ClockSettings, clockSettings } from '../../impl/clock-sync/options.ts';
@@ -10,23 +10,14 @@ import { mutants } from './mutants.ts';
 import { orderedReadings, stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
-import {
-  clients,
-  clockScope,
-  finite,
-  pollsMax,
-  registered,
-  replayed,
-  settings,
-  watched,
-} from './scopes.ts';
+import { clients, clockScope, finite, pollsMax, replayed, settings, watched } from './scopes.ts';
 import { soak } from './soak.ts';
 import { timedOf } from './timed.ts';
 import { exhaustive, settled, workload } from './workload.ts';
 
 function refined(changes: Partial<ClockSettings>) {
   const own = { ...replayed, errorTicks: 0, slewOneIn: 2, ...changes };
-  const protocol = registered(withManualTimers(clockSync({ ...own, clients: [watched] })), own);
+  const protocol = withSetup(withManualTimers(clockSync({ ...own, clients: [watched] })), own);
   const options = { network: 'set' } as const;
   return { protocol, options, faults: [], crashesMax: 0, worldsMax: 50_000 };
 }
@@ -98,7 +89,7 @@ export const model = defineModel({
   run: {
     protocol(servers?: number) {
       const own = clockSettings({ timeServers: nodeNames('t', servers ?? 3), pollTicks: 50 });
-      return registered(clockSync({ ...own, clients }), own);
+      return withSetup(clockSync({ ...own, clients }), own);
     },
     workload: workload(Number.POSITIVE_INFINITY),
     status: (state: Clock | object) =>

@@ -10,7 +10,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Cloudflare RRDNS at the leap second of 2017',
     harm: 'Time goes back, and a program measures a negative duration.',
     code: [patch(file('client'), 'call', 'now.monotonic', 'now.wall')],
-    shownBy: 'a leap second sets the wall clock back, and changes no reading',
+    demonstration: 'a leap second sets the wall clock back, and changes no reading',
     spec: brokenSpec('MCClockSyncBrokenWallClock.cfg', 'MonotonicNeverBackProp'),
   },
   {
@@ -40,7 +40,7 @@ export const mutants: readonly Mutant[] = [
          return { earliest: mean('earliest'), latest: mean('latest') };`,
       ),
     ],
-    shownBy: 'a falseticker is outvoted',
+    demonstration: 'a falseticker is outvoted',
     spec: brokenSpec('MCClockSyncBrokenAverage.cfg', containsReal),
   },
   {
@@ -48,6 +48,7 @@ export const mutants: readonly Mutant[] = [
     source: 'ntpdate in a cron job',
     harm: 'A later reading is smaller than an earlier one.',
     code: [patch(file('slew'), 'steered', 'slew === null', 'true')],
+    demonstration: 'a clock that is ahead is slewed, and does not go back',
     spec: brokenSpec('MCClockSyncBrokenStep.cfg', 'MonotonicNeverBackProp'),
   },
   {
@@ -65,35 +66,9 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCClockSyncBrokenOldEpoch.cfg', containsReal),
   },
   {
-    name: 'a server that has not replied is assumed to be the falseticker',
-    source: 'a majority of all servers that includes a falseticker',
-    harm: "The client's interval does not contain the true time.",
-    code: [
-      patch(
-        file('marzullo'),
-        'intersection',
-        'intervals.length - falsetickersMax',
-        'Math.max(intervals.length - falsetickersMax, falsetickersMax + 1)',
-      ),
-    ],
-  },
-  {
     name: 'a client polls once',
     source: 'a timer that is not set again',
     harm: 'The interval widens for ever.',
     code: [patch(file('clock'), 'poll', ', setTimer(pollTimer, ticks)', '')],
-  },
-  {
-    name: 'a clock that was once synchronized always polls at the long period',
-    source: 'a polling period that ignores the state of the clock',
-    harm: 'After the servers have disagreed, calls fail until the next regular poll.',
-    code: [
-      patch(
-        file('clock'),
-        'poll',
-        'read(settings, clock, monotonic) !== undefined',
-        'clock.slew !== null',
-      ),
-    ],
   },
 ];

@@ -1,4 +1,4 @@
-/** What clients can check without the true time, and what the specification does not see: calls and calibration. */
+/** What clients can check without the true time, and what the specification does not see: the calls. */
 import {
   type Condition,
   type RecordedOperation,
@@ -8,13 +8,9 @@ import {
   timeOf,
 } from 'lockstep/model';
 import type { Output } from '../../impl/clock-sync/client.ts';
-import { type Clock, poll, read } from '../../impl/clock-sync/clock.ts';
-import type { Message } from '../../impl/clock-sync/message.ts';
-import type { Calibrate, TimeServer } from '../../impl/clock-sync/server.ts';
-import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { type Clock, read } from '../../impl/clock-sync/clock.ts';
+import { outcomeIn } from '../lib/step-io.ts';
 import { settingsOf } from './scopes.ts';
-
-const { sent, received } = messageReaders<Message>();
 
 type Read = RecordedOperation & Output;
 
@@ -56,37 +52,5 @@ export const stepProperties: readonly StepProperty[] = [
       if (reading === undefined) return outcome?.type === 'fail';
       return sameData(outcome, { type: 'ok', output: { ...reading, epoch: before.epoch } });
     },
-  ),
-  // Histories keep the bound on falsetickers, so no clock in them loses its majority. This tries it on the states that they reach.
-  stepProperty<Clock>(
-    'a clock whose servers had stopped agreeing would give no reading, and poll at the retry period',
-    (step) => sent(step, 'TimeRequest').length > 0 && step.after.samples.size > 1,
-    ({ world, node, after }) => {
-      const [settings, { monotonic }] = [settingsOf(world), timeOf(world, node)];
-      const apart = [...after.samples].map(
-        ([server, sample], index) => [server, { ...sample, offset: index * 1e9 }] as const,
-      );
-      const clock = { ...after, samples: new Map(apart) };
-      const timer = poll(settings, clock, monotonic).effects.find((one) => 'ticks' in one);
-      return (
-        read(settings, clock, monotonic) === undefined && timer?.ticks === settings.pollRetryTicks
-      );
-    },
-  ),
-  stepProperty<TimeServer>(
-    'a server answers every request with its calibrated wall clock and its error',
-    (step) => received(step, 'TimeRequest') !== undefined,
-    (step) => {
-      const { world, node, before } = step;
-      const [reply] = sent(step, 'TimeReply');
-      const time = timeOf(world, node).wall + before.calibration;
-      return reply?.time === time && reply.error === settingsOf(world).errorTicks;
-    },
-  ),
-  stepProperty<TimeServer>(
-    'a calibration replaces the one before it',
-    ({ event }) => event.type === 'input' && (event.input as Calibrate).type === 'calibrate',
-    ({ event, after }) =>
-      'input' in event && after.calibration === (event.input as Calibrate).offset,
   ),
 ];

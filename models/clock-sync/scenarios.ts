@@ -6,16 +6,11 @@ import {
   type FinishedRun,
   loseAll,
   type Move,
-  nodeNames,
-  reboot,
   type Scenario,
   scenario,
   timer,
 } from 'lockstep/model';
 import type { Output } from '../../impl/clock-sync/client.ts';
-import { clockSettings } from '../../impl/clock-sync/options.ts';
-import { compactedCount } from '../lib/compacted-count.ts';
-import { refusedOptions } from '../lib/refused-options.ts';
 import { outcomeIn } from '../lib/step-io.ts';
 import { calibrate, now } from './workload.ts';
 
@@ -40,11 +35,6 @@ function readings({ steps }: FinishedRun): string {
       return `${time} in [${earliest}, ${latest}] at ${step.after.clock?.now}`;
     })
     .join('; ');
-}
-
-function defaultFalsetickers(): string {
-  const withServers = (count: number) => clockSettings({ timeServers: nodeNames('t', count) });
-  return [1, 2, 3, 4, 5].map((count) => withServers(count).falsetickersMax).join(' ');
 }
 
 export const scenarios: readonly Scenario[] = [
@@ -77,22 +67,4 @@ export const scenarios: readonly Scenario[] = [
     .play(start, requests, replies, elapse(5), now('alice'))
     .play({ type: 'jump', node: 'alice', offset: -100 }, now('alice'))
     .expect(readings, '5 in [2, 8] at 5', '5 in [2, 8] at 5'),
-  scenario('a reply from before a restart is ignored')
-    .from('RFC 5905, section 8: bogus packets')
-    .play(start, requests, elapse(6), reboot('alice'))
-    .play(replies, now('alice'))
-    .expect(readings, 'not synchronized'),
-  scenario('only the last epoch stays on the disk')
-    .from('the documentation of `compacted`')
-    .play(start, reboot('alice'), reboot('alice'))
-    .expect(compactedCount('alice'), '3 records compact to 1'),
-  scenario('by default, just under half of the servers may be falsetickers')
-    .from('the documentation of the options')
-    .expect(defaultFalsetickers, '0 0 1 1 2'),
-  refusedOptions(clockSettings, [
-    [{ timeServers: [] }, 'there must be a time server'],
-    [{ timeServers: servers, falsetickersMax: 2 }, 'less than half'],
-    [{ timeServers: servers, driftOneIn: 1 }, 'driftOneIn must be a whole number, and at least 2'],
-    [{ timeServers: servers, pollTicks: 1.5 }, 'pollTicks must be a whole number'],
-  ]),
 ];

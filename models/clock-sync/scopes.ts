@@ -4,7 +4,8 @@ import {
   type FastCheck,
   nodeNames,
   type Protocol,
-  type World,
+  setupOf,
+  withSetup,
 } from 'lockstep/model';
 import type { Clock } from '../../impl/clock-sync/clock.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';
@@ -27,17 +28,7 @@ export const replayed: ClockSettings = {
   pollRetryTicks: 7,
 };
 
-const known = new WeakMap<Protocol, ClockSettings>();
-
-/** Lets the mapping and the workload find the settings of a world. */
-export function registered(protocol: Protocol, settings: ClockSettings): Protocol {
-  known.set(protocol, settings);
-  return protocol;
-}
-
-export function settingsOf({ protocol }: World): ClockSettings {
-  return known.get(protocol) ?? replayed;
-}
+export const settingsOf = setupOf<ClockSettings>;
 
 /** The last servers may lie. */
 export function falsetickers({ timeServers, falsetickersMax }: ClockSettings): readonly string[] {
@@ -58,7 +49,7 @@ export function finite(settings: ClockSettings): Protocol {
       samples.size >= settings.timeServers.length,
   );
   const program = (node: string) => (clients.includes(node) ? client : protocol.program(node));
-  return registered({ ...protocol, program }, settings);
+  return withSetup({ ...protocol, program }, settings);
 }
 
 export const drawSettings = (fc: FastCheck) =>

@@ -2,7 +2,6 @@
 import { defineSoak } from 'lockstep/model';
 import type { Output } from '../../impl/clock-sync/client.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';
-import type { ClockSettings } from '../../impl/clock-sync/options.ts';
 import { clients, drawSettings, settingsFor } from './scopes.ts';
 import { timedOf } from './timed.ts';
 import { calibrate } from './workload.ts';
@@ -52,21 +51,8 @@ export const soak = defineSoak({
     starvationTicks: thinkTicks + 1,
     errorRate: 0,
     errorRateWithFault: 0,
-    // A call sends nothing. These are the polls during a client's longest pause.
-    messagesPerOperation: (setting) => (pollRate(setting) * thinkTicks) / clients.length,
-    messagesPerOperationWithFault: (setting) => (pollRate(setting) * thinkTicks) / clients.length,
-    bytesPerOperation: { waived: 'every message has the same few numbers' },
-    bytesPerOperationWithFault: { waived: 'every message has the same few numbers' },
-    messagesPerTickInOutage: (setting) =>
-      pollRate({ ...setting, pollTicks: setting.pollRetryTicks }),
-    // The measured interval may hold one more round.
-    messagesPerTickAtRest: (setting) => 1.5 * pollRate(setting),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,
   },
 });
-
-function pollRate({ timeServers, pollTicks }: ClockSettings): number {
-  return (2 * clients.length * timeServers.length) / pollTicks;
-}

@@ -1,5 +1,13 @@
-/** What the soaks of the commit protocols share: a client that commits one transaction after another, and the checks. */
-import type { Event, NodeId, Outcome, SoakCheck, SoakClientView, SoakView } from 'lockstep/model';
+/** What the models of the commit protocols share: a client that commits one transaction after another, and the checks. */
+import type {
+  Event,
+  FinishedRun,
+  NodeId,
+  Outcome,
+  SoakCheck,
+  SoakClientView,
+  SoakView,
+} from 'lockstep/model';
 import type { Instances, Numbered } from './many-instances.ts';
 
 export interface Progress {
@@ -77,3 +85,10 @@ export const readsAreNoService = {
 };
 
 export const oneClientCommits = { waived: 'only one client commits' };
+
+/** The results of all calls of a scenario: `committed, fail, open`. */
+export function answers({ world }: FinishedRun): string {
+  return world.history
+    .map(({ outcome }) => (outcome?.type === 'ok' ? outcome.output : (outcome?.type ?? 'open')))
+    .join(', ');
+}

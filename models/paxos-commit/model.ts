@@ -2,11 +2,12 @@
 import { defineModel, usualFaults } from 'lockstep/model';
 import type { Transaction } from '../../impl/paxos-commit/message.ts';
 import { paxosCommit } from '../../impl/paxos-commit/paxos-commit.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { decision } from '../two-phase-commit/workload.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties } from './properties.ts';
+import { stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { dispensable, settings } from './settings.ts';
@@ -62,6 +63,12 @@ const configs = [
     file: 'MCPaxosCommitBrokenPromiseRevoked.cfg',
     expect: { violation: 'AcceptorProp', states: 5 },
   },
+  ...brokenConfigs({
+    'MCPaxosCommitBrokenLowestBallot.cfg': 'OneVoteInv',
+    'MCPaxosCommitBrokenAlwaysAbort.cfg': 'NontrivialInv',
+    'MCPaxosCommitBrokenAbortOnTimeout.cfg': 'ConsistentInv',
+    'MCPaxosCommitBrokenUnilateralAbort.cfg': 'ConsistentInv',
+  }),
 ] as const;
 
 export const model = defineModel({
@@ -73,7 +80,6 @@ export const model = defineModel({
   recorded,
   configs,
   mapping: mappingFor([replayed, refined, refinedPair, refinedQuorum]),
-  invariants,
   stepProperties,
   messageChecks: {},
   fairness: { retransmits: true },

@@ -1,5 +1,5 @@
 /** The moves of the scenarios of Paxos Commit. */
-import { type Event, input, type Move, type NodeId } from 'lockstep/model';
+import type { Event, Move, NodeId } from 'lockstep/model';
 import type { LastProposal, Message, Vote } from '../../impl/paxos-commit/message.ts';
 
 export const call = (node: NodeId, type: string): Event => ({
@@ -7,8 +7,6 @@ export const call = (node: NodeId, type: string): Event => ({
   node,
   operation: { type },
 });
-/** The node crashes after the first effect of this step. */
-export const fatal = (event: Event): Event => ({ ...event, crashAfter: 1 }) as Event;
 export const deliver = (message: Message): Event => ({ type: 'deliver', message });
 
 export const acceptors = ['acc1', 'acc2', 'acc3'];
@@ -16,37 +14,13 @@ export const leaders = ['leader1', 'leader2'];
 export const rms = ['rm1', 'rm2'];
 export const none = { ballot: -1, vote: 'none' } as const;
 
-export const refuse = (rm: NodeId): Event => input(rm, { type: 'refuse' });
-
-const onInFlight =
-  (what: 'deliver' | 'drop' | 'duplicate') =>
-  (type: Message['type'], source: NodeId, dest: NodeId, ballot?: number): Move =>
-  ({ network }) => {
-    const message = network.inFlight.find(
-      (one) =>
-        one.type === type &&
-        one.source === source &&
-        one.dest === dest &&
-        (ballot === undefined || (one as { readonly ballot?: number }).ballot === ballot),
-    );
-    // If no such message is in flight, the event is impossible, and the scenario fails.
-    return [{ type: what, message: message ?? { type, source, dest } }];
-  };
-/** The oldest copy of this type from one to the other. */
-export const arrive = onInFlight('deliver');
-export const duplicate = onInFlight('duplicate');
-
-/** Every message of this type that is in flight. */
-const all =
-  (what: 'deliver' | 'drop' | 'duplicate') =>
-  (...types: readonly Message['type'][]): Move =>
+/** Every message of these types that is in flight is lost. */
+export const lose =
+  (...types: readonly string[]): Move =>
   ({ network }) =>
     network.inFlight
-      .filter(({ type }) => types.includes(type as Message['type']))
-      .map((message) => ({ type: what, message }));
-export const arriveAll = all('deliver');
-export const lose = all('drop');
-export const twice = all('duplicate');
+      .filter(({ type }) => types.includes(type))
+      .map((message) => ({ type: 'drop', message }));
 
 /** The client asks, and the leader asks the participants. */
 export const requested = [

@@ -19,30 +19,14 @@ export const mutants: readonly Mutant[] = [
         `return 'aborted';`,
       ),
     ],
-    shownBy: 'a leader times out after another has committed, and finds the chosen vote',
+    demonstration: 'a leader times out after another has committed, and finds the chosen vote',
     spec: brokenSpec('MCPaxosCommitBrokenIgnoreAccepted.cfg', 'OneVoteInv'),
-  },
-  {
-    name: 'a leader takes over the vote of the lowest ballot',
-    source: 'Lamport, Paxos Made Simple, 2001, section 2.2: the highest-numbered proposal',
-    harm: 'Two votes are chosen, and participants decide differently.',
-    code: [
-      patch(
-        leader,
-        'safe',
-        'if (last.ballot > top.ballot) top = last;',
-        `if (top === noProposal || last.ballot < top.ballot) top = last;`,
-      ),
-    ],
-    shownBy: 'refine',
-    spec: brokenSpec('MCPaxosCommitBrokenLowestBallot.cfg', 'OneVoteInv'),
   },
   {
     name: 'one acceptor is mistaken for a majority',
     source: 'a decision read from one replica of the coordinator',
     harm: 'The client sees a commit that a later ballot aborts.',
     code: [patch(quorum, 'isMajority', 'count >= majority(total)', 'count > total * 0')],
-    shownBy: 'two leaders duel, one restarts, and one finally proceeds alone',
     spec: brokenSpec('MCPaxosCommitBrokenSmallQuorum.cfg', 'OneVoteInv'),
   },
   {
@@ -50,7 +34,6 @@ export const mutants: readonly Mutant[] = [
     source: 'a promise that phase 2 does not check',
     harm: 'A late vote commits a transaction that a leader aborts.',
     code: [patch(acceptor, 'accept', 'if (promised > ballot) return undefined;', '')],
-    shownBy: 'two leaders duel, one restarts, and one finally proceeds alone',
     spec: brokenSpec('MCPaxosCommitBrokenBelowPromise.cfg', 'OneVoteInv'),
   },
   {
@@ -58,7 +41,6 @@ export const mutants: readonly Mutant[] = [
     source: 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: lost disk state',
     harm: 'After the crash, a late vote commits a transaction that a leader aborts.',
     code: [patch(acceptor, 'promise', 'effects: [persist(record), reply]', 'effects: [reply]')],
-    shownBy: 'an acceptor recovers its promise and its accepted vote',
     spec: brokenSpec('MCPaxosCommitBrokenVolatile.cfg', 'OneVoteInv'),
   },
   {
@@ -73,7 +55,6 @@ export const mutants: readonly Mutant[] = [
         '{ ...initialInstance, ballot: ballot * 0 }',
       ),
     ],
-    shownBy: 'duplicate promises for a ballot that its leader has forgotten are ignored',
     spec: brokenSpec('MCPaxosCommitBrokenProposeTwice.cfg', 'OneVoteInv'),
   },
   {
@@ -81,7 +62,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Gray and Lamport 2006, section 4: only the participant itself may propose "prepared"',
     harm: 'The transaction commits without that participant.',
     code: [patch(leader, 'safe', `? 'aborted'`, `? 'prepared'`)],
-    shownBy: 'a participant dies before its vote, and the others need not wait for it',
+    demonstration: 'a participant dies before its vote, and the others need not wait for it',
     spec: brokenSpec('MCPaxosCommitBrokenDefaultPrepared.cfg', 'VoteValidityInv'),
   },
   {
@@ -89,48 +70,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a majority of the participants in place of all',
     harm: 'The client sees a commit, and one participant aborts.',
     code: [patch(leader, 'decideCommit', 'participants.every(', 'participants.some(')],
-    shownBy: 'late and repeated promises lead to no second proposal',
     spec: brokenSpec('MCPaxosCommitBrokenMissingVote.cfg', 'ClientOutcomeInv'),
-  },
-  {
-    name: 'the transaction aborts although all are prepared',
-    source: 'Gray and Lamport 2006, section 2: always aborting is safe',
-    harm: 'No transaction of the client ever commits.',
-    code: [patch(leader, 'decideCommit', `'committed'`, `'aborted'`)],
-    shownBy: 'a commit without faults needs no ballot',
-    spec: brokenSpec('MCPaxosCommitBrokenAlwaysAbort.cfg', 'NontrivialInv'),
-  },
-  {
-    name: 'the transaction aborts because a vote is missing',
-    source: 'the timeout of two-phase commit, where a leader must begin a ballot',
-    harm: 'One leader aborts what another commits.',
-    code: [
-      patch(
-        leader,
-        'beginBallot',
-        'const ballot = nextBallot(state, instance);',
-        `if (instance.acceptances.size === 0) return decide(state, 'aborted');
-         const ballot = nextBallot(state, instance);`,
-      ),
-    ],
-    shownBy: 'a ballot is lost, and the leader starts another',
-    spec: brokenSpec('MCPaxosCommitBrokenAbortOnTimeout.cfg', 'ConsistentInv'),
-  },
-  {
-    name: 'a participant that is prepared aborts by itself',
-    source: 'a timeout that also ends prepared branches, which XA calls a heuristic rollback',
-    harm: 'One part of a committed transaction is lost.',
-    code: [
-      patch(
-        participant,
-        'inquire',
-        `if (state.phase !== 'prepared') return undefined;`,
-        `if (state.phase === 'prepared' && state.leaderIndex > 0) return refuse({ ...state, phase: 'working' });
-         if (state.phase !== 'prepared') return undefined;`,
-      ),
-    ],
-    shownBy: 'the first leader is down, and all nodes ask the next one',
-    spec: brokenSpec('MCPaxosCommitBrokenUnilateralAbort.cfg', 'ConsistentInv'),
   },
   {
     name: 'a participant votes before its vote is durable',
@@ -146,14 +86,6 @@ export const mutants: readonly Mutant[] = [
       persist('prepared'),`,
       ),
     ],
-    shownBy: 10,
     spec: brokenSpec('MCPaxosCommitBrokenUnlogged.cfg', 'VoteValidityInv'),
-  },
-  {
-    name: 'a leader recovers only the last record of its log',
-    source: 'Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number',
-    harm: 'A ballot is used twice, and participants can decide differently.',
-    code: [patch(leader, 'recover', 'records.reduce(', 'records.slice(-1).reduce(')],
-    shownBy: 'a leader recovers every ballot that it has begun, not only the last one',
   },
 ];

@@ -9,7 +9,6 @@ import {
 import type { Transaction } from '../../impl/paxos-commit/message.ts';
 import { paxosCommit } from '../../impl/paxos-commit/paxos-commit.ts';
 import { mappingFor } from './mapping.ts';
-import { timed } from './timed.ts';
 import { settledAs, workload } from './workload.ts';
 
 interface Setting {
@@ -54,7 +53,6 @@ export const settings = defineSettings({
       settled: settledAs(transaction),
       survives: dispensable(transaction),
       clock: { share: 0.6 },
-      timed,
       constants: {
         RM: participants,
         Doubted: participants,

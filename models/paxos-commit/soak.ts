@@ -38,12 +38,6 @@ function messagesMax({ participants, acceptors, leaders }: Sizes): number {
   return 1.4 * (1 + participants * (1 + acceptors * (1 + leaders)) + leaders * (participants + 1));
 }
 
-/** During a fault, a transaction may need a ballot for each vote, which costs less than a second run of the protocol. */
-const messagesWithFault = (sizes: Sizes): number => 2 * messagesMax(sizes);
-
-/** The largest message is a Phase1b, which reports one vote. */
-const messageBytes = 100;
-
 const named =
   (prefix: string) =>
   ({ protocol }: { readonly protocol: { readonly nodes: readonly string[] } }) =>
@@ -57,8 +51,7 @@ export const soak = defineSoak({
     return manyInstances(paxosCommit(transaction), ['client', ...transaction.participants]);
   },
   object: perInstance(decision),
-  // The model's properties read the state of a single instance.
-  invariants: [],
+  // The model's properties describe a single instance.
   stepProperties: [],
   load: commitLoad,
   thinkTicks: ({ client }) => (client === 'client' ? [0, 2] : [5, 15]),
@@ -81,13 +74,6 @@ export const soak = defineSoak({
     errorRate: readsAreNoService,
     errorRateWithFault: readsAreNoService,
     messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperation: (setting) => messagesMax(setting) * messageBytes,
-    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes,
-    // In every resend interval, each participant in doubt repeats its vote, which every acceptor reports to every leader.
-    // The leaders' ballots cost no more than that. Two transactions may be open.
-    messagesPerTickInOutage: ({ participants, acceptors, leaders }) =>
-      (2 * 2 * (participants + 1) * (1 + acceptors * (1 + leaders))) / resendTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: keepsEveryInstance,

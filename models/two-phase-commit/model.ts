@@ -1,7 +1,8 @@
-/** The model of two-phase commit: configurations with TLC's results, scopes, and the required evidence. */
+/** The model of two-phase commit: configurations, scopes, and the required evidence. */
 import { defineModel, type NodeId, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -9,7 +10,6 @@ import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { asksEachPeer } from './timed.ts';
 import { decision, replayedBounds, settledAs, workload } from './workload.ts';
 
 function transactionOf(
@@ -65,6 +65,20 @@ const configs = [
     file: 'MCTwoPhaseCommitDebugStalePresumption.cfg',
     expect: { violation: 'DebugStalePresumption', states: 26 },
   },
+  ...brokenConfigs({
+    'MCTwoPhaseCommitBrokenAlwaysAbort.cfg': 'NontrivialProp',
+    'MCTwoPhaseCommitBrokenForget.cfg': 'ForgetSafeInv',
+    'MCTwoPhaseCommitBrokenPresume.cfg': 'ClientOutcomeInv',
+    'MCTwoPhaseCommitBrokenRecoverIgnoringLog.cfg': 'ClientOutcomeInv',
+    'MCTwoPhaseCommitBrokenRecoverAborting.cfg': 'ClientOutcomeInv',
+    'MCTwoPhaseCommitBrokenLateAbort.cfg': 'ConsistentInv',
+    'MCTwoPhaseCommitBrokenAnswerInDoubt.cfg': 'ClientOutcomeInv',
+    'MCTwoPhaseCommitBrokenLeave.cfg': 'CommitOnlyIfAllPreparedInv',
+    'MCTwoPhaseCommitBrokenRecoverReading.cfg': 'RefinesTCommit',
+    'MCTwoPhaseCommitBrokenRecoverReader.cfg': 'ClientOutcomeInv',
+    'MCTwoPhaseCommitBrokenReadersUnlogged.cfg': 'ReadersLeaveInv',
+    'MCTwoPhaseCommitBrokenConfirm.cfg': 'ClientOutcomeInv',
+  }),
 ] as const;
 
 /** In `MCTwoPhaseCommitRefine<scope>.cfg`; one of `crashable` may crash once. */
@@ -102,7 +116,7 @@ export const model = defineModel({
     options: { network: 'copies' },
     workload: workload(replayed, replayedBounds),
     faults: usualFaults,
-    // In the fixed scope only a scenario runs on a clock. The settings have a share of their own.
+    // Only the histories with a setting run on a clock.
     clock: { share: 0 },
     crashesMax: 8,
     histories: 70,
@@ -126,7 +140,6 @@ export const model = defineModel({
       Refuse: 'the same for a participant that is never asked for its vote',
     },
   },
-  timed: [asksEachPeer],
   soak,
   object: decision,
   evidence: {

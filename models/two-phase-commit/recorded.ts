@@ -12,4 +12,19 @@ export const recorded = {
     "MCTwoPhaseCommitLarge.cfg": [161818, 1565735, 36],
     "MCTwoPhaseCommitThreeLarge.cfg": [70665, 613945, 39],
   },
+  costs: {
+    "messagesPerOperationWithFault": 11,
+    "bytesPerOperation": 923,
+    "bytesPerOperationWithFault": 457,
+    "messagesPerTickInOutage": 0.63,
+  },
+  mutants: {
+    "the coordinator announces a commit before it has logged it": 8,
+    "the coordinator commits although a vote is missing": 8,
+    "the coordinator forgets a commit before the client knows": 11,
+    "a participant votes yes before its vote is durable": 1,
+    "a participant in doubt times out and aborts": 1,
+    "a participant that lost its work in a crash prepares anyway": 1,
+    "a participant in doubt never asks its peers": 128,
+  },
 };

@@ -2,7 +2,6 @@
 import { defineSettings, type FastCheck, nodeNames } from 'lockstep/model';
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
-import { clientSteps } from './client-properties.ts';
 import { mappingFor } from './mapping.ts';
 import { timed } from './timed.ts';
 import { replayedBounds, settledAs, workload } from './workload.ts';
@@ -33,7 +32,7 @@ export function transactionFor({ writers, readers, cooperative }: Setting): Tran
 
 export const settings = defineSettings({
   keptOptions: ['cooperative'],
-  histories: 45,
+  histories: 150,
   draw: drawTransaction,
   scope(setting) {
     const transaction = transactionFor(setting);
@@ -43,9 +42,10 @@ export const settings = defineSettings({
       mapping: mappingFor(transaction),
       workload: workload(transaction, replayedBounds),
       settled: settledAs(transaction),
+      // Short histories end while participants are still in doubt.
+      eventsMax: 80,
       clock: { share: 0.6 },
       timed,
-      stepProperties: clientSteps,
       // No transaction commits without these nodes. `settled` states which participants may stay in doubt.
       survives: [[transaction.client], [transaction.coordinator]],
       constants: {

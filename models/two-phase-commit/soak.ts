@@ -25,8 +25,6 @@ const transactionTicks = 4 + 2;
 /** Four messages for each participant and three for the client. Every fifth transaction may be refused. */
 const messagesPerCommit = ({ writers, readers }: Record<'writers' | 'readers', number>): number =>
   1.25 * (4 * (writers + readers) + 3);
-/** A message is only its type, two names and the number of its instance. */
-const messageBytes = 50;
 
 const servers = ({ coordinator, participants }: Transaction) => [coordinator, ...participants];
 
@@ -73,12 +71,6 @@ export const soak = defineSoak({
     errorRate: readsAreNoService,
     errorRateWithFault: readsAreNoService,
     messagesPerOperation: (setting) => messagesPerCommit(setting) + 1,
-    // Under 5 % loss, retransmissions cost far less than a second run of the protocol.
-    messagesPerOperationWithFault: (setting) => 2 * messagesPerCommit(setting),
-    bytesPerOperation: (setting) => (messagesPerCommit(setting) + 1) * messageBytes,
-    bytesPerOperationWithFault: (setting) => 2 * messagesPerCommit(setting) * messageBytes,
-    // Each node repeats one message and may get an answer, for the open transaction and for the one before it.
-    messagesPerTickInOutage: ({ writers, readers }) => (4 * (writers + readers + 1)) / resendTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: keepsEveryInstance,

@@ -7,6 +7,7 @@ import { type Interval, intersection } from '../../../impl/clock-sync/marzullo.t
 import { clockSettings } from '../../../impl/clock-sync/options.ts';
 import { intervalOf, sampleOf } from '../../../impl/clock-sync/sample.ts';
 import { orderedReadings } from '../../../models/clock-sync/properties.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
 const seeded = { seed: 10, numRuns: 300 };
 const timeServers = ['t1', 't2', 't3'];
@@ -69,4 +70,14 @@ test.each([
   const world = { ...createWorld(clockSync({ timeServers, clients: ['c'] }), {}), history };
   const verdict = orderedReadings.judge({ world, steps: [] });
   expect('broken' in verdict ? verdict.broken : undefined).toBe(broken);
+});
+
+test('falsetickers are a minority, by default the largest, and periods are whole numbers', () => {
+  expect(clockSettings({ timeServers: [...timeServers, 't4'] }).falsetickersMax).toBe(1);
+  expectRefusedOptions(clockSettings, [
+    [{ timeServers: [] }, 'there must be a time server'],
+    [{ timeServers, falsetickersMax: 2 }, 'less than half'],
+    [{ timeServers, driftOneIn: 1 }, 'at least 2'],
+    [{ timeServers, pollTicks: 1.5 }, 'pollTicks must be a whole number'],
+  ]);
 });

@@ -43,7 +43,7 @@ export interface ScenarioBuilder extends Scenario {
 /**
  * Starts a scenario.
  *
- * @param name Shown when the scenario fails. A mutant's `shownBy` refers to it.
+ * @param name Shown when the scenario fails. A mutant's `demonstration` refers to it.
  * @example
  * scenario('a duplicated request is applied once')
  *   .from('at-least-once delivery')

@@ -149,7 +149,7 @@ type Bound<Setting, T = number> =
   | Waiver
   | ((setting: Setting, phaseTicks: number) => T | Waiver);
 
-/** Upper limits. A bound that is left out is measured, and reported as not stated. */
+/** Upper limits. A bound that is left out is only measured, unless it is a cost in the model's `recorded`. */
 export interface SoakBounds<Setting = Any> {
   /** From the start, or from the end of a fault, until a new call succeeds. */
   readonly recoveryTicks?: Bound<Setting>;

@@ -6,4 +6,21 @@ export const recorded = {
     "MCClockSyncHoldover.cfg": [2708, 28547, 6],
     "MCClockSyncLiveness.cfg": [1375, 14255, 16],
   },
+  costs: {
+    "messagesPerOperation": 3.07,
+    "messagesPerOperationWithFault": 3.02,
+    "bytesPerOperation": 189,
+    "bytesPerOperationWithFault": 184,
+    "messagesPerTickInOutage": 0.62,
+    "messagesPerTickAtRest": 1.55,
+  },
+  mutants: {
+    "ages are measured on the wall clock": 1,
+    "the error does not grow without a sync": 1,
+    "the offset is trusted as if the delay were symmetric": 1,
+    "the servers are averaged instead of intersected": 1,
+    "the clock is stepped instead of slewed": 1,
+    "a reply from before a restart is accepted": 3,
+    "a client polls once": 3,
+  },
 };

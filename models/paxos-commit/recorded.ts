@@ -7,4 +7,20 @@ export const recorded = {
     "MCPaxosCommitBallotsLarge.cfg": [20035, 73329, 24],
     "MCPaxosCommitLivenessLarge.cfg": [42529, 190605, 21],
   },
+  costs: {
+    "messagesPerOperationWithFault": 26.2,
+    "bytesPerOperation": 3910,
+    "bytesPerOperationWithFault": 1810,
+    "messagesPerTickInOutage": 2.39,
+  },
+  mutants: {
+    "a leader ignores the accepted votes when it proposes": 2,
+    "one acceptor is mistaken for a majority": 1,
+    "an acceptor accepts in a ballot below its promise": 6,
+    "an acceptor promises from memory, and crashes": 2,
+    "a restarted leader proposes twice in one ballot": "soak",
+    "a leader that finds no vote proposes \"prepared\"": 2,
+    "the transaction commits although a vote is missing": 1,
+    "a participant votes before its vote is durable": 1,
+  },
 };

@@ -38,7 +38,8 @@ export interface MutantChecker {
 export const historiesMax = 300;
 /** A survivor costs a whole replay and a soak in each round, so it gets fewer rounds than evidence does. */
 const survivorRoundsMax = 4;
-const fuzzEventsMax = 30_000;
+/** The events that the fuzzer gets for each history of a mutant's budget. */
+const fuzzEventsPerHistory = 100;
 const noReport = { buildsReport: false } as const;
 
 interface Specs {
@@ -65,7 +66,7 @@ export function createMutantChecker(
     const searches = new Map<unknown, () => MutantCheck>([
       ['refine', () => byRefine(mutated, 0)],
       ['soak', () => checkBySoak({ mutated, unmutated, seed })],
-      ['fuzz', () => checkByFuzz(mutated, unmutated, specs.replaySpec, seed)],
+      ['fuzz', () => checkByFuzz(mutated, unmutated, specs.replaySpec, options)],
     ]);
     function* scripted(isChosen: (name: string) => boolean): Generator<MutantCheck> {
       for (const one of mutated.scenarios ?? [])
@@ -129,11 +130,12 @@ function checkByFuzz(
   mutated: Model,
   unmutated: Model,
   spec: Spec,
-  seed = defaultSeed,
+  { seed = defaultSeed, histories = historiesMax }: Options,
 ): MutantCheck {
   const fuzzer = new Fuzzer(mutated, spec, { seed: seedOfProcess(seed, 0) });
   const { counts } = fuzzer;
-  while (!fuzzer.failing && Math.max(counts.events, counts.runs) < fuzzEventsMax) fuzzer.next();
+  const eventsMax = histories * fuzzEventsPerHistory;
+  while (!fuzzer.failing && Math.max(counts.events, counts.runs) < eventsMax) fuzzer.next();
   if (fuzzer.failing === undefined) return { killed: false, histories: 0 };
   const { session, checks, run } = fuzzer.failing;
   activate(session.spec);

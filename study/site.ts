@@ -13,8 +13,9 @@ import { sourcesOf } from './collect/sources.ts';
 import { dataScript } from './data-script.ts';
 import { type Entry, inBookOrder } from './page/book.ts';
 import { frontPage } from './page/front-page.ts';
-import { guidePages } from './page/guides.ts';
-import { renderMarkdown } from './page/markdown.ts';
+import { guidePages, ideaPage } from './page/guides.ts';
+import { ideas } from './page/ideas.ts';
+import { type Rendered, renderReadme } from './page/markdown.ts';
 import { protocolPage } from './page/protocol-page.ts';
 import { searchDocuments } from './page/search-index.ts';
 import { slugOf } from './player/words.ts';
@@ -63,6 +64,7 @@ export function writePages<M extends StudyModel>(
     'editor',
     'tla',
     'guarantees',
+    ...ideas.map(({ name }) => name),
   ]);
   const protocols = models.map((model, index) => {
     // Model names are untrusted, and two models may share one.
@@ -78,12 +80,18 @@ export function writePages<M extends StudyModel>(
   const entries = inBookOrder(protocols.map(({ entry }) => entry));
   const pages = new Set(entries.map(({ name }) => name));
   const documents = [];
+  const lessons = new Map<string, Rendered>();
   const written: WrittenPage<M>[] = [];
   for (const { model, sources, entry } of protocols) {
     const { name } = entry;
-    const lesson = renderMarkdown(sources.readme, { ...sources, pages, model });
-    write(`${name}.html`, protocolPage({ entry, entries, model, lesson, word: wordOf(model) }));
-    documents.push(...searchDocuments(entry, lesson, sources.texts));
+    const { lesson, reference } = renderReadme(sources.readme, { ...sources, pages, model });
+    lessons.set(name, lesson);
+    write(
+      `${name}.html`,
+      protocolPage({ entry, entries, model, lesson, reference, word: wordOf(model) }),
+    );
+    const sections = [...lesson.sections, ...reference.sections.slice(1)];
+    documents.push(...searchDocuments(entry, sections, sources.texts));
     const key = createHash('sha256')
       .update(JSON.stringify([version, model.mutants.length, sources.readme, [...sources.texts]]))
       .digest('hex');
@@ -94,10 +102,12 @@ export function writePages<M extends StudyModel>(
     written.push({ model, name, scripts });
   }
   const guides = guidePages(pages, guarantees);
-  for (const { name, page } of guides) write(`${name}.html`, page);
-  documents.push(...guides.flatMap((guide) => guide.documents));
+  for (const guide of [...guides, ...ideas.map((idea) => ideaPage(idea, lessons))]) {
+    write(`${guide.name}.html`, guide.page);
+    documents.push(...guide.documents);
+  }
   write('search-index.js', dataScript('search', version, documents));
-  write('index.html', frontPage(entries, guides));
+  write('index.html', frontPage(entries, guides, lessons));
   return written;
 }
 

@@ -16,6 +16,8 @@ const fields = [
   'variation',
   // `settled`: after the events, faults stop and the system settles. Some failures appear only then.
   'end',
+  // The kind of an exercise.
+  'exercise',
   // A configuration to model-check.
   'check',
   // Code: a file at a line, a bug to repair, and the reader's edits, packed.
@@ -45,7 +47,8 @@ export function viewOf(address: Address): string {
   const has = (...names: readonly (keyof Address)[]) => names.some((name) => name in address);
   if (has('story', 'bug', 'path', 'check')) return 'explore';
   if (has('file', 'repair', 'edit')) return 'code';
-  return /^(explore|bugs|exercises|code)$/.test(address.view ?? '')
+  if (has('exercise')) return 'exercises';
+  return /^(explore|bugs|exercises|code|reference)$/.test(address.view ?? '')
     ? (address.view as string)
     : 'lesson';
 }

@@ -1,11 +1,10 @@
 /**
- * The entry point of study.js, for the page of a protocol. The URL fragment selects the view, so the browser's history
+ * The entry point of study.js, for pages with live figures. The URL fragment selects the view, so the browser's history
  * works. In a worker, the same script runs the checks.
  */
-import { markup } from '../../harness/conformance/report/markup.ts';
 import { readAddress, viewOf } from './address.ts';
-import { all, fill, isTyping, onClick, one } from './dom.ts';
-import { showExercises } from './exercises.ts';
+import { all, isTyping, onClick, one } from './dom.ts';
+import { showBugs, showExercise } from './exercises.ts';
 import { Explore } from './explore.ts';
 import { startLesson } from './lesson.ts';
 import { protocolData, protocolPlayer } from './protocol.ts';
@@ -26,27 +25,29 @@ let lessonScroll = 0;
 async function follow(): Promise<void> {
   const { hash } = location;
   const address = readAddress(hash);
-  const view = viewOf(address);
+  const section = hash.startsWith('#s-') ? document.getElementById(hash.slice(1)) : null;
+  const view = section?.closest('#view-reference') ? 'reference' : viewOf(address);
   const isOther = one(`#view-${view}`).hidden;
   if (isOther && !one('#view-lesson').hidden) lessonScroll = scrollY;
   for (const each of all('main > *')) each.hidden = each.id !== `view-${view}`;
-  // A planted bug is played in the Explore view, but the reader has come from the list.
-  const current = address.bug === undefined ? view : 'bugs';
+  // A planted bug is played in the Explore view, but the reader has come from a list.
+  const list = address.task === 'break' ? 'exercises' : 'bugs';
+  const current = address.bug === undefined ? view : list;
   for (const tab of all<HTMLAnchorElement>('.tabs a'))
     tab.ariaCurrent = tab.hash === `#view=${current}` ? 'page' : null;
   if (isOther) scrollTo(0, view === 'lesson' ? lessonScroll : 0);
-  if (hash.startsWith('#s-')) document.getElementById(hash.slice(1))?.scrollIntoView();
+  section?.scrollIntoView();
   const controller =
     view === 'explore' ? await explore() : view === 'code' ? await workbench() : undefined;
   if (location.hash !== hash) return;
   if (controller !== undefined) return controller.follow(address);
-  if (view === 'exercises') await showExercises();
+  if (view === 'bugs') await showBugs();
+  if (view === 'exercises') await showExercise(address.exercise);
   document.body.dataset.shows = hash;
 }
 
 function start(): void {
   const keys = one<HTMLDialogElement>('#keys');
-  fill(one('#view-exercises'), markup`<p class="waiting">Loading the exercises …</p>`);
   addEventListener('hashchange', () => void follow());
   addEventListener('keydown', (event) => {
     if (event.key === '?' && !isTyping(event) && !keys.open) keys.showModal();
@@ -57,4 +58,5 @@ function start(): void {
 }
 
 if (typeof document === 'undefined') serveRequests();
+else if (document.getElementById('view-lesson') === null) startLesson();
 else start();

@@ -1,7 +1,9 @@
 /** Resolves a URL fragment to a run. A truncated, outdated or mistyped link falls back to the first scenario. */
-import type { Bug, ScenarioData } from '../player/data.ts';
-import { openingOf } from '../player/exercises.ts';
-import { namedSeverity, severityOf } from '../player/observe.ts';
+
+import { variationOf } from '../../harness/conformance/replay/variation.ts';
+import type { Bug, ScenarioData, Script } from '../player/data.ts';
+import { type Puzzle, puzzleOf } from '../player/exercises.ts';
+import { eventsOf } from '../player/observe.ts';
 import type { Play, Player } from '../player/player.ts';
 import { type Address, unpackEvents, variationIn } from './address.ts';
 import { protocolBugs } from './protocol.ts';
@@ -9,8 +11,10 @@ import { protocolBugs } from './protocol.ts';
 export interface ChosenRun {
   readonly address: Address;
   readonly bug?: Bug | undefined;
-  /** Absent for a bug that no run of the code shows, and if the code takes no step. */
+  /** Absent for a bug that no short run shows, and if the code takes no step. */
   readonly play: Play | undefined;
+  /** Set in a `break` exercise. */
+  readonly puzzle?: Puzzle | undefined;
   /** The URL named a run that does not exist. */
   readonly isLost: boolean;
 }
@@ -20,15 +24,15 @@ export async function chosenRun(
   address: Address,
   first: ScenarioData | undefined,
 ): Promise<ChosenRun> {
-  const bug = address.bug && (await protocolBugs()).find(({ slug }) => slug === address.bug);
-  if (bug && bug.script === undefined) return { address, bug, play: undefined, isLost: false };
-  // The events of a link are untrusted, and may be invalid in any way.
-  const play = await (address.bug === undefined || bug
-    ? playOf(player, address, bug || undefined)
-    : undefined
-  )?.catch(() => undefined);
-  if (play !== undefined && play.run.steps.length > 0)
-    return { address, bug: bug || undefined, play, isLost: false };
+  const bugs = address.bug === undefined ? [] : await protocolBugs();
+  const bug = bugs.find(({ slug }) => slug === address.bug);
+  if (bug && !bug.shortRun && address.path === undefined)
+    return { address, bug, play: undefined, isLost: false };
+  if (bug !== undefined || address.bug === undefined) {
+    // The events of a link are untrusted, and may be invalid in any way.
+    const run = await runAt(player, address, bug).catch(() => undefined);
+    if (run?.play?.run.steps.length) return { ...run, address, bug, isLost: false };
+  }
   const fallback = first && (await player.play(first));
   return {
     address: { story: first?.slug },
@@ -37,30 +41,26 @@ export async function chosenRun(
   };
 }
 
-async function playOf(
+async function runAt(
   player: Player,
   address: Address,
   bug: Bug | undefined,
-): Promise<Play | undefined> {
+): Promise<Pick<ChosenRun, 'play' | 'puzzle'>> {
   const { story, path, task, end } = address;
-  const change = task === 'fixed' ? undefined : bug?.code;
-  if (path !== undefined) {
-    const events = await unpackEvents(path);
-    return (
-      events &&
-      player.play(
-        { ...(bug?.script ?? variationIn(address)), events, settles: end === 'settled' },
-        change,
-      )
-    );
-  }
-  const script = bug?.script ?? player.data.stories.find(({ slug }) => slug === story);
-  const play = script && (await player.play(script, bug?.code));
-  if (play?.counterpart === undefined || (task !== 'fixed' && task !== 'break')) return play;
-  const harm = play.findings.find((each) => severityOf(each) >= namedSeverity)?.index ?? 0;
-  const events =
-    task === 'fixed'
-      ? play.counterpart.run.steps.map(({ event }) => event)
-      : openingOf(play.script, harm);
-  return player.play({ ...play.script, events, settles: false }, change);
+  const script: Script | undefined =
+    bug?.shortRun ?? player.data.stories.find(({ slug }) => slug === story);
+  const known = script && (await player.play(script, bug?.code));
+  const puzzle = known && task === 'break' ? puzzleOf(known) : undefined;
+  const fixed = task === 'fixed' ? known?.counterpart : undefined;
+  const given = fixed ? eventsOf(fixed.run) : puzzle?.events.slice(0, puzzle.given);
+  if (path === undefined && given === undefined) return { play: known };
+  const events = path === undefined ? given : await unpackEvents(path);
+  const rest = {
+    ...variationOf(path === undefined ? script : variationIn(address)),
+    settles: end === 'settled',
+  };
+  return {
+    puzzle,
+    play: events && (await player.play({ ...rest, events }, fixed ? undefined : bug?.code)),
+  };
 }

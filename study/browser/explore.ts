@@ -1,17 +1,18 @@
 /** The Explore view: renders the run that the URL selects, and turns the reader's events and faults into new URLs. */
 import type { Model } from '../../harness/conformance/model.ts';
+import { variationOf } from '../../harness/conformance/replay/variation.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';
-import { breakGoal } from '../page/exercise-view.ts';
-import { bugView, optionsView, refusalsView, runsView } from '../page/explore-view.ts';
+import { bugView, findingView } from '../page/bug-view.ts';
+import { breakBanner, solvedBanner } from '../page/exercise-view.ts';
+import { optionsView, refusalsView, runsView } from '../page/explore-view.ts';
 import { continuation } from '../player/autoplay.ts';
 import type { ScenarioData } from '../player/data.ts';
 import type { Diagram } from '../player/diagram.ts';
 import { refusalsOf } from '../player/enabled-actions.ts';
-import { faultsIn } from '../player/exercises.ts';
 import { keySteps, runPlayback, stateOf } from '../player/frames.ts';
-import { namedSeverity, severityOf, worstOf } from '../player/observe.ts';
+import { harmsIn } from '../player/observe.ts';
 import { optionsIn } from '../player/options.ts';
 import type { Play, Player } from '../player/player.ts';
 import { type Address, packEvents, readAddress, runOf, writeAddress } from './address.ts';
@@ -75,8 +76,7 @@ export class Explore {
     const chosen =
       wanted.check === undefined ? await chosenRun(this.#player, wanted, this.#first) : undefined;
     if (location.hash !== hash) return; // A newer URL took over.
-    const config =
-      wanted.check ?? (chosen?.play === undefined ? chosen?.bug?.spec?.config : undefined);
+    const config = wanted.check;
     this.#shown = undefined;
     this.#hash = hash;
     fill(one('#banner'), chosen && bannerOf(chosen));
@@ -95,10 +95,7 @@ export class Explore {
     const { play, address } = chosen;
     const { steps } = play.run;
     const key = one<HTMLInputElement>('#detail').checked ? [...steps.keys()] : keySteps(play);
-    const isAtEnd =
-      address.end !== undefined ||
-      address.task === 'break' ||
-      (chosen.bug?.ending?.kind === 'outcome' && play.findings.length === 0);
+    const isAtEnd = address.end !== undefined || address.task === 'break';
     const opening = isAtEnd
       ? steps.length - 1
       : (play.findings[0]?.index ?? keySteps(play)[0] ?? 0);
@@ -156,8 +153,14 @@ export class Explore {
   }
 
   async #addressOf(events: readonly Event[]): Promise<Address> {
-    const { bug, task, variation } = this.#shown?.address ?? {};
-    return { bug, task, variation, path: await packEvents(events) };
+    const { bug, task } = this.#shown?.address ?? {};
+    const json = JSON.stringify(variationOf(this.#shown?.play.script));
+    return {
+      bug,
+      task,
+      variation: json === '{}' ? undefined : json,
+      path: await packEvents(events),
+    };
   }
 
   /** From here on, the run is the reader's own. */
@@ -178,12 +181,12 @@ export class Explore {
     const shown = this.#shown as Shown;
     const { index } = this.#now();
     let { play } = shown;
-    if (play.findings.some((each) => severityOf(each) > 0)) return false;
+    if (play.findings.some(({ kind }) => kind !== 'specification')) return false;
     while (play.run.steps.length < eventsMax) {
       const more = continuation(play.session.scope, play.run, batch);
       const events = [...play.run.steps.map(({ event }) => event), ...more];
       if (more.length === 0) break;
-      play = await this.#player.play({ ...play.script, events, settles: false }, play.change);
+      play = await this.#player.play({ ...variationOf(play.script), events }, play.change);
       if (play.run.steps.length < events.length) break;
       if ((keySteps(play).at(-1) ?? 0) <= index) continue;
       const longer = { ...shown, play, address: await this.#addressOf(events) };
@@ -260,7 +263,7 @@ export class Explore {
   }
 }
 
-function bannerOf({ address, bug, play, isLost }: ChosenRun): Markup | undefined {
+function bannerOf({ address, bug, play, puzzle, isLost }: ChosenRun): Markup | undefined {
   const banner = (kind: string, words: Markup) => markup`<p class="banner ${kind}">${words}</p>`;
   if (isLost)
     return banner(
@@ -272,28 +275,19 @@ function bannerOf({ address, bug, play, isLost }: ChosenRun): Markup | undefined
       return banner('own', markup`<b>Your own run.</b> The URL of this page reproduces it.`);
     return markup`<p class="hint">Press Play, and the run goes on by itself. Click a node to crash it, a message in flight to drop or delay it, or the gap between two nodes to cut the network.</p>`;
   }
-  const back = markup`<a href="#bug=${bug.slug}">Back to the bug's run</a>`;
+  if (play === undefined) return bugView(bug, play);
+  const back = markup`<a href="#bug=${bug.slug}">Back to the bug</a>`;
   if (address.task === 'fixed')
     return banner(
       'fixed',
       markup`<b>The correct code</b>, with the same events as far as they can happen. ${back}`,
     );
-  if (address.task !== 'break')
+  if (puzzle === undefined)
     return address.path === undefined
       ? bugView(bug, play)
       : banner('own', markup`<b>Your own run</b>, with the bug “${bug.name}”. ${back}`);
-  const [worst, faultsMax] = [worstOf(play?.findings ?? []), faultsIn(bug.script)];
-  const isBroken =
-    address.path !== undefined && worst !== undefined && severityOf(worst) >= namedSeverity;
-  const isSolved = isBroken && faultsIn(play?.script) <= faultsMax;
-  if (isSolved) markSolved(`break-${bug.slug}`);
-  if (isSolved)
-    return banner(
-      'solved',
-      markup`<b>Solved.</b> Your run shows the bug. <a href="#view=exercises">Back to the exercises</a>`,
-    );
-  return banner(
-    'task',
-    markup`${breakGoal(bug.name, faultsMax)} Faults so far: <b>${faultsIn(play?.script)}</b>. <a href="#bug=${bug.slug}">Show a solution</a>`,
-  );
+  const [harm] = harmsIn(play.findings);
+  if (harm === undefined) return breakBanner(bug, puzzle, play);
+  markSolved(`break-${bug.slug}`);
+  return solvedBanner(bug, findingView(harm, play));
 }

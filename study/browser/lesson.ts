@@ -5,10 +5,9 @@ import { figureOf } from '../player/figure.ts';
 import type { Play } from '../player/player.ts';
 import { writeAddress } from './address.ts';
 import { showChecks } from './checks.ts';
-import { all, fill, onClick, one } from './dom.ts';
+import { all, fill, one } from './dom.ts';
 import { showFigure } from './figure.ts';
 import { protocolBugs, protocolData, protocolPlayer } from './protocol.ts';
-import type { Stepper } from './stepper.ts';
 import { startWorker } from './worker.ts';
 
 export function startLesson(): void {
@@ -16,17 +15,12 @@ export function startLesson(): void {
     (entries) => {
       for (const { target } of entries.filter(({ isIntersecting }) => isIntersecting)) {
         observer.unobserve(target);
-        void (target.matches('.run') ? started : startChart)(target as HTMLElement);
+        void (target.matches('.run') ? startRun : startChart)(target as HTMLElement);
       }
     },
     { rootMargin: '600px' },
   );
   for (const figure of all('figure.run, figure.chart')) observer.observe(figure);
-  onClick(one('.opening'), 'watch', async (kind) => {
-    const figure = one(`figure.run[data-${kind}]`);
-    figure?.scrollIntoView({ behavior: 'smooth' });
-    (figure && (await started(figure)))?.playFromStart();
-  });
   for (const figure of all('figure.command')) {
     const button = one<HTMLButtonElement>('button', figure);
     const configs = figure.dataset.configs?.split(' ') ?? [];
@@ -36,15 +30,7 @@ export function startLesson(): void {
   }
 }
 
-const steppers = new Map<HTMLElement, Promise<Stepper | undefined>>();
-
-function started(figure: HTMLElement): Promise<Stepper | undefined> {
-  const stepper = steppers.get(figure) ?? startRun(figure);
-  steppers.set(figure, stepper);
-  return stepper;
-}
-
-async function startRun(figure: HTMLElement): Promise<Stepper | undefined> {
+async function startRun(figure: HTMLElement): Promise<void> {
   const player = await protocolPlayer();
   const { scenario, bug: mutant, sequence = '' } = figure.dataset;
   const bug =
@@ -55,7 +41,7 @@ async function startRun(figure: HTMLElement): Promise<Stepper | undefined> {
   if (play === undefined || play.run.steps.length === 0) {
     figure.className = 'still';
     figure.dataset.unmatched = JSON.stringify(['the run has no steps']);
-    return undefined;
+    return;
   }
   const playback = figureOf(JSON.parse(sequence), play, bug?.harm);
   const link = one<HTMLAnchorElement>('figcaption a', figure);
@@ -67,9 +53,8 @@ async function startRun(figure: HTMLElement): Promise<Stepper | undefined> {
       });
   };
   link.hidden = false;
-  const stepper = showFigure(figure, { play, playback, onMove });
+  showFigure(figure, { play, playback, onMove });
   figure.dataset.unmatched = JSON.stringify(playback.unmatched);
-  return stepper;
 }
 
 async function startChart(figure: HTMLElement): Promise<void> {

@@ -11,20 +11,21 @@ const resultsMax = 8;
 const wordPattern = /\d+(?:\.\d+)+|[\p{L}\p{N}]+/gu;
 const tokenize = (text: string): string[] => text.match(wordPattern) ?? [];
 
-/** So that "sharding" finds "shard" and "shards". */
+/** So that "sharding" finds "shards", and "linearizable" finds "linearizability". */
 const processTerm = (term: string): string =>
-  term.toLowerCase().replace(/(?<=[a-z]{4})(ing|ed|es|e|s)$/, '');
+  term.toLowerCase().replace(/(?<=[a-z]{4})(ability|able|ence|ency|ent|ing|ed|es|e|s)$/, '');
 
 const index = once(async () => {
   const search = new MiniSearch<SearchDocument>({
     fields: ['about', 'heading', 'text'],
-    storeFields: ['page', 'heading', 'text'],
+    storeFields: ['page', 'heading', 'text', 'isIdea'],
     tokenize,
     processTerm,
     searchOptions: {
       boost: { about: 8, heading: 2 },
-      // Prose explains a term better than a list of definitions does.
-      boostDocument: (id) => (String(id).includes('#file=') ? 0.3 : 1),
+      // The page of an idea explains a term best, and a list of definitions worst.
+      boostDocument: (id, _, stored) =>
+        stored?.isIdea ? 2 : String(id).includes('#file=') ? 0.3 : 1,
       combineWith: 'AND',
       prefix: (term) => !/\d/.test(term),
     },

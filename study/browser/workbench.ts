@@ -3,6 +3,7 @@
  * shown at once, but run only after the reader has agreed, and only in a worker.
  */
 import { markup } from '../../harness/conformance/report/markup.ts';
+import { solvedBanner } from '../page/exercise-view.ts';
 import { diffView } from '../page/step-view.ts';
 import type { Bug, CodeChange, Patch, ProtocolData } from '../player/data.ts';
 import {
@@ -135,7 +136,7 @@ export class Workbench {
     const consent = markup`<div class="banner consent"><p><b>This link contains edits.</b> If you run them, they can do whatever a script on this page can. Read them first.</p>${this.#changes(this.#edited()).map(diffView)}<button type="button" data-agree>Allow these edits to run</button></div>`;
     const task =
       bug &&
-      markup`<p class="banner task"><b>Repair:</b> <code>${bug.code?.functions.map(({ name }) => `${name}()`).join(', ')}</code> has a bug. ${bug.harm} Edit the code until all lamps are green.</p>`;
+      markup`<p class="banner task"><b>Repair:</b> <code>${bug.code?.functions.map(({ name }) => `${name}()`).join(', ')}</code> has a bug. Press Check to see it fail, and edit the code until all checks pass.</p>`;
     fill(one('#task'), isForeign ? consent : task);
   }
 
@@ -186,7 +187,9 @@ export class Workbench {
     if (this.#isForeign) return;
     const [data, bug, edited, results] = [this.#data, this.#bug, this.#edited(), one('#results')];
     const chosen = one<HTMLSelectElement>('#configs').value;
-    const configs = chosen === '' ? affectedConfigs(data, this.#texts, edited) : [chosen];
+    // An exact repair leaves no edit, and still needs no model checking.
+    const affected = bug && edited.length === 0 ? [] : affectedConfigs(data, this.#texts, edited);
+    const configs = chosen === '' ? affected : [chosen];
     let change: CodeChange | undefined;
     try {
       change = await this.#codeChange();
@@ -198,16 +201,13 @@ export class Workbench {
         markup`<div class="results"><ul><li class="error"><pre>${(error as Error).message}</pre></li></ul></div>`,
       );
     }
-    const plan = { configs, code: { change, first: bug?.script } };
+    const plan = { configs, code: { change, first: bug?.shortRun ?? bug?.script } };
     const isOk = await showChecks(results, { ...data, texts: [...this.#texts] }, plan);
     const planted = bug?.code?.edits.map(({ file }) => file) ?? [];
     // Changing the specification or the model is no repair.
     if (bug === undefined || !isOk || !edited.every((file) => planted.includes(file))) return;
     markSolved(`repair-${bug.slug}`);
-    fill(
-      one('#task'),
-      markup`<p class="banner solved"><b>Solved.</b> All checks pass. <a href="#view=exercises">Back to the exercises</a></p>`,
-    );
+    fill(one('#task'), solvedBanner(bug, markup`All checks pass. The bug was: ${bug.name}.`));
   }
 
   /** Compiling does not run the code. Rejects on a syntax error. */

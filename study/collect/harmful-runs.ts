@@ -1,192 +1,160 @@
-/**
- * Plays a bug to its harm. A check usually notices it at a refused step, long before a client could. From there the
- * faulty code goes on: to the end of its scenario, until it settles, and in random continuations. All searches are
- * bounded by a number of events, so the same sources give the same runs.
- */
-import fc from 'fast-check';
+/** Finds a short run that ends in a bug's harm, and that the correct code passes. A bug without one is not shown. */
 import type { Model } from '../../harness/conformance/model.ts';
-import { chosenEvents } from '../../harness/conformance/replay/choices.ts';
-import { Coverage } from '../../harness/conformance/replay/coverage.ts';
-import { plans } from '../../harness/conformance/replay/plan.ts';
-import {
-  type Checks,
-  checksOf,
-  type Run,
-  runOnce,
-  startRun,
-} from '../../harness/conformance/replay/run.ts';
-import { shrink } from '../../harness/conformance/replay/shrink.ts';
-import { shrinkersOf } from '../../harness/conformance/replay/shrink-simplify.ts';
+import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
+import { mayHappen, type Run, startRun } from '../../harness/conformance/replay/run.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
-import type { Event } from '../../harness/simulation/event.ts';
-import type { Script } from '../player/data.ts';
-import { clientsIn } from '../player/frames.ts';
+import type { Spec } from '../../harness/tla/spec.ts';
+import { type Bug, type Script, shownStepsMax } from '../player/data.ts';
+import { keySteps } from '../player/frames.ts';
 import {
   type Bound,
   clientChecks,
+  counterpartOf,
+  eventsOf,
+  harmsIn,
+  invariantsIn,
   type Located,
-  namedSeverity,
+  observe,
   observeBeside,
-  severityOf,
-  worstOf,
+  similarEvent,
 } from '../player/observe.ts';
 import { boundFor } from '../player/player.ts';
-import { type SpecOf, wholeScenario } from './failing-runs.ts';
-
-export interface Harmful {
-  readonly script: Script;
-  readonly worst: Located;
-}
+import { wrongAnswer } from '../player/wrong-answer.ts';
+import { continuations, failingHistory, scenarioScript } from './failing-runs.ts';
 
 export interface Versions {
   readonly faulty: Model;
   readonly correct: Model;
-  readonly specOf: SpecOf;
+  /** With the configuration of the replay scope. */
+  readonly spec: Spec;
 }
 
-/** The events that the random continuations may take in all, and those of runs from the initial state. */
-const continuedMax = 1_000;
-const freshMax = 4_000;
-/** A run keeps this many events after a violated property, which a README's diagram may still show. */
-const aftermathMax = 150;
-const shrinkTriesMax = 60;
+export type Runs = Pick<Bug, 'script' | 'shortRun' | 'harm'>;
+
+type Pair = readonly [faulty: Bound, correct: Bound];
+
+function pairOf({ faulty, correct, spec }: Versions, script: Script = { events: [] }): Pair {
+  return [boundFor(faulty, script, () => spec), boundFor(correct, script, () => spec)];
+}
+
+/** Plays the scenario that the mutant names. If it ends before any harm, the system may settle. */
+export function demonstrated(mutant: Mutant, versions: Versions): Runs {
+  const { demonstration = mutant.shownBy, harm } = mutant;
+  const scenario = versions.faulty.scenarios?.find(({ name }) => name === demonstration);
+  if (scenario === undefined) return {};
+  const pair = pairOf(versions);
+  const whole = { ...scenarioScript(pair[0], scenario), comparesAnswers: true };
+  if (whole.events.length === 0) return {};
+  for (const script of [whole, { ...whole, settles: true }]) {
+    const { run, findings } = observeBeside(...pair, script);
+    const harms = harmsIn(findings);
+    if (harms.length === 0) continue;
+    return { script, harm, shortRun: shortRun(pair, { script, run }, harms) };
+  }
+  return { script: whole };
+}
 
 /**
- * The run with the most severe finding, starting from `first`. Undefined if no run has a finding. With `isThorough`, other
- * runs are tried too if no continuation shows a harm.
+ * Continues a random history in which a check notices the bug, or else its demonstration. Such a run may end in another
+ * harm than the mutant describes, so it gets the mutant's sentence only if it violates the mutant's own invariant.
  */
-export function harmfulRun(
-  { faulty, correct, specOf }: Versions,
-  first: Script,
-  isThorough: boolean,
-): Harmful | undefined {
-  let best: Harmful | undefined;
-  const severity = (): number => (best === undefined ? -1 : severityOf(best.worst));
-  const consider = (script: Script | undefined): void => {
-    if (script === undefined || script.events.length === 0) return;
-    const [bad, good] = [boundFor(faulty, script, specOf), boundFor(correct, script, specOf)];
-    const worst = worstOf(observeBeside(bad, good, script).findings);
-    if (worst === undefined || severityOf(worst) <= severity()) return;
-    const isEnded = worst.kind === 'clients' || script.settles === true;
-    const events = isEnded ? script.events : script.events.slice(0, worst.index + aftermathMax);
-    best = { script: { ...script, events }, worst };
-  };
-  const bound = boundFor(faulty, first, specOf);
-  const settled = (checks: Checks) =>
-    scriptOf(bound, checks, first, runOnce(bound.session, checks, first.events, true, 'scripted'));
-  consider(first);
-  const atRest = best?.worst.kind === 'clients' ? undefined : settled(clientChecks(bound.model));
-  if (atRest?.settles !== true || severity() < namedSeverity) consider(atRest);
-  // A violated type invariant would end every run before any harm.
-  const invariants = best?.worst.found.name !== 'TypeOK';
-  const checksIn = ({ model }: Bound): Checks => ({ ...checksOf(model), steps: false, invariants });
-  function* further(): Generator<Script | undefined> {
-    yield settled(checksIn(bound));
-    const { steps } = runOnce(
-      bound.session,
-      checksOf(bound.model),
-      first.events,
-      false,
-      'scripted',
-    );
-    yield* continued(bound, checksIn(bound), { first, from: steps, eventsMax: continuedMax });
-    if (!isThorough) return;
-    const fixed = boundFor(faulty, { events: [] }, specOf);
-    for (const scenario of faulty.scenarios ?? []) {
-      const events = wholeScenario(fixed, scenario) ?? [];
-      const { found } = runOnce(fixed.session, checksIn(fixed), events, false, 'scripted');
-      if (found !== undefined) yield { events };
-    }
-    const start = first.scope === 'refine' ? { events: [] } : first;
-    const fresh = boundFor(faulty, start, specOf);
-    yield* continued(fresh, checksIn(fresh), { first: start, from: [], eventsMax: freshMax });
+export function searched(mutant: Mutant, versions: Versions, known: Runs): Runs {
+  const first =
+    failingHistory(versions.faulty, mutant.shownBy, versions.spec) ??
+    (known.script && known.harm === undefined ? { events: known.script.events } : undefined);
+  if (first === undefined) return {};
+  const pair = pairOf(versions, first);
+  for (const script of continuations(pair[0], first)) {
+    const { run, findings } = observe(pair[0], script);
+    const harms = harmsIn(findings);
+    if (harms.length === 0) continue;
+    const short = shortRun(pair, { script, run }, harms);
+    const isMeant = harms.some(({ found }) => found.name === mutant.spec?.killedBy);
+    return { shortRun: short, ...(short && isMeant && { harm: mutant.harm }) };
   }
-  if (severity() >= namedSeverity) return best;
-  for (const script of further()) {
-    consider(script);
-    if (severity() >= namedSeverity) break;
-  }
-  return best;
+  return {};
 }
 
-interface Search {
-  /** Its scope and setting apply. */
-  readonly first: Script;
-  readonly from: readonly Applied[];
-  readonly eventsMax: number;
-}
-
-/** Random continuations of `from` that fail, shortened. */
-function* continued(bound: Bound, checks: Checks, { first, from, eventsMax }: Search) {
-  const { session } = bound;
-  const coverage = new Coverage();
-  const classes = new Set<string>();
-  const added = ({ steps, chosen }: Run) =>
-    steps.slice(from.length, chosen).map(({ event }) => event);
-  const rerun = (events: readonly Event[]): Run => {
-    const open = startRun(session, checks, from);
-    for (const event of events) if (open.found === undefined) open.take(event);
-    return open.finish(true);
-  };
-  let used = 0;
-  for (const plan of fc.sample(plans(session.scope, checks.eventsMax), { seed: 1, numRuns: 100 })) {
-    if (used > eventsMax) return;
-    const open = startRun(session, checks, from);
-    for (const event of chosenEvents(session.scope, plan, open, coverage)) open.take(event);
-    const run = open.finish(true);
-    used += run.steps.length - from.length;
-    if (run.found === undefined || classes.has(run.found.class)) continue;
-    classes.add(run.found.class);
-    const again = (events: readonly Event[]) => {
-      const next = rerun(events);
-      return next.found?.class === run.found?.class ? added(next) : undefined;
-    };
-    const shrinkers = shrinkersOf(
-      session,
-      from.map(({ event }) => event),
-    );
-    const { events } = shrink(added(run), again, shrinkers, shrinkTriesMax);
-    yield scriptOf(bound, checks, first, rerun(events));
-  }
-}
-
-/** A failing run that has settled, with only as much of the settling as the failure needs. */
-function scriptOf({ session }: Bound, checks: Checks, first: Script, run: Run): Script | undefined {
-  const { found, steps, chosen } = run;
-  if (found === undefined) return undefined;
-  const all = steps.map(({ event }) => event);
-  if (found.kind === 'settled') return { ...first, events: all.slice(0, chosen), settles: true };
-  const fails = (length: number): boolean =>
-    startRun(session, checks, steps.slice(0, length)).finish(false).found?.class === found.class;
-  let [low, high] = [Math.max(1, chosen), all.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (fails(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return { ...first, events: all.slice(0, high), settles: false };
-}
-
-/** The first call that the correct code answers differently in the same run. It is a bug's harm if no check has found one. */
-export function differentOutcome(
-  { faulty, correct, specOf }: Versions,
-  script: Script,
-): string | undefined {
-  const [bad, good] = [boundFor(faulty, script, specOf), boundFor(correct, script, specOf)];
-  const { run, counterpart } = observeBeside(bad, good, { ...script, settles: false });
-  const expected = clientsIn(counterpart.run.world);
-  for (const [index, { client, operation, outcome }] of clientsIn(run.world).entries()) {
-    const right = expected[index];
-    if (right?.client !== client || right.operation !== operation) return undefined;
-    if (right.outcome !== '' && right.outcome !== outcome)
-      return `${client} calls ${operation}, and gets ${outcome || 'no answer'} in place of ${right.outcome}`;
+/** The run up to its worst harm, or else up to its earliest violated invariant. An author's run is shrunk only if it is too long. */
+function shortRun(
+  pair: Pair,
+  { script, run }: { readonly script: Script; readonly run: Run },
+  harms: readonly Located[],
+): Script | undefined {
+  const scriptOf = (steps: Steps) => ({ ...script, events: eventsOf({ steps }), settles: false });
+  const earliest = harms.filter(({ kind }) => kind === 'invariant').slice(-1);
+  for (const harm of new Set([...harms.slice(0, 1), ...earliest])) {
+    if (harm.found.kind === 'settled') return isShown(pair, script) ? script : undefined;
+    const attempt = attemptFor(pair, harm);
+    const steps = untilHarm(run.steps.slice(0, harm.index + 1), attempt);
+    if (script.comparesAnswers && isShown(pair, scriptOf(steps))) return scriptOf(steps);
+    const short = scriptOf(untilHarm(causesOf(steps, attempt), attempt));
+    if (isShown(pair, short)) return short;
   }
   return undefined;
 }
 
-/** Whether clients end up with anything else than the correct code gives them, an open call included. */
-export function clientsDiverge({ faulty, correct, specOf }: Versions, script: Script): boolean {
-  const [bad, good] = [boundFor(faulty, script, specOf), boundFor(correct, script, specOf)];
-  const { run, counterpart } = observeBeside(bad, good, script);
-  return JSON.stringify(clientsIn(run.world)) !== JSON.stringify(clientsIn(counterpart.run.world));
+function isShown(pair: Pair, script: Script): boolean {
+  const observed = observeBeside(...pair, script);
+  const { run, findings, counterpart } = observed;
+  return (
+    keySteps(observed).length <= shownStepsMax &&
+    harmsIn(findings)[0]?.index === run.steps.length - 1 &&
+    observe(pair[1], { events: eventsOf(counterpart.run) }).findings.length === 0
+  );
+}
+
+type Steps = readonly Applied[];
+
+/** Plays the events of `rest` after `prefix`. Returns the steps that happen, if they end in the harm. */
+type Attempt = (prefix: Steps, rest: Steps) => Steps | undefined;
+
+function attemptFor([faulty, correct]: Pair, { kind, found }: Located): Attempt {
+  const checks = clientChecks(faulty.model);
+  const atEnd = (bound: Bound, run: Run) =>
+    kind === 'clients' ? [run] : invariantsIn(bound, run, run.steps.length - 1);
+  const isHarmed = (run: Run): boolean =>
+    found.kind === 'scenario'
+      ? wrongAnswer(run, counterpartOf(correct, run).run, faulty.model)?.found.class === found.class
+      : atEnd(faulty, run).some((each) => each.found?.class === found.class);
+  return (prefix, rest) => {
+    const open = startRun(faulty.session, checks, prefix);
+    for (const { event, before } of rest) {
+      // The workload offers an input only if the protocol's assumptions allow it, so one that it offered must stay so.
+      const mode = mayHappen(faulty.session.scope, before, event) ? undefined : 'scripted';
+      const similar = open.take(event, mode) ? undefined : similarEvent(open.world, event);
+      if (similar !== undefined) open.take(similar, mode);
+    }
+    const run = open.finish(false);
+    return isHarmed(run) ? run.steps : undefined;
+  };
+}
+
+/** Clients are checked only at the end of a run, so the step of their harm is found by bisection. */
+function untilHarm(steps: Steps, attempt: Attempt): Steps {
+  let [low, high] = [1, steps.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (attempt(steps.slice(0, middle), [])) high = middle;
+    else low = middle + 1;
+  }
+  return steps.slice(0, high);
+}
+
+/** Shrinking gives up once this many steps have proved necessary. */
+const causesMax = 3 * shownStepsMax;
+
+/**
+ * Removes the steps that the harm does not need, in a few passes from the end. Unlike the shrinker of failures,
+ * it plays only what follows a removed step, which keeps the build short.
+ */
+function causesOf(all: Steps, attempt: Attempt): Steps {
+  let steps = all;
+  for (const size of [16, 1, 2, 1]) {
+    for (let end = steps.length; end > 0; end -= size) {
+      if (size === 1 && steps.length - end > causesMax) return steps;
+      steps = attempt(steps.slice(0, Math.max(0, end - size)), steps.slice(end)) ?? steps;
+    }
+  }
+  return steps;
 }

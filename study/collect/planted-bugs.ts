@@ -1,5 +1,4 @@
-/** The named mutants of a model, each with its change, a run that shows it, and what it ends in. */
-import { summaryOf } from '../../harness/conformance/explain/finding.ts';
+/** The named mutants of a model, each with its change, and with a run if one shows its harm. */
 import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Model } from '../../harness/conformance/model.ts';
 import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
@@ -10,25 +9,18 @@ import {
   loadCompiler,
 } from '../../harness/conformance/mutants/patch.ts';
 import { transpile } from '../../harness/conformance/mutants/transpile.ts';
-import { soakModel } from '../../harness/conformance/soak/soak.ts';
 import { moduleHost } from '../../harness/files.ts';
 import { type Home, loadFor } from '../../harness/home.ts';
 import { ProgramError } from '../../harness/simulation/program-error.ts';
-import type { Spec } from '../../harness/tla/spec.ts';
-import type { Bug, ChangedFunction, Ending, Patch } from '../player/data.ts';
-import { namedSeverity, severityOf } from '../player/observe.ts';
+import type { Bug, ChangedFunction, Patch } from '../player/data.ts';
 import { patchBetween } from '../player/patches.ts';
 import { slugsOf } from '../player/words.ts';
 import { compileModules } from './compiled-modules.ts';
-import { shownByHint, shownBySearch } from './failing-runs.ts';
-import {
-  clientsDiverge,
-  differentOutcome,
-  type Harmful,
-  harmfulRun,
-  type Versions,
-} from './harmful-runs.ts';
+import { demonstrated, type Runs, searched } from './harmful-runs.ts';
 import { withLineFeeds } from './sources.ts';
+
+/** Random runs are searched only while the demonstrations show fewer bugs than this. */
+const shownMin = 3;
 
 export async function collectBugs(model: Model, home: Home): Promise<readonly Bug[]> {
   if (model.mutants.length === 0) return [];
@@ -36,26 +28,30 @@ export async function collectBugs(model: Model, home: Home): Promise<readonly Bu
   const host = moduleHost(root, home.load);
   const [graph, compiler] = [createModuleGraph(host), await loadCompiler()];
   const modules = await compileModules(file, host.read, compiler);
-  const specs = new Map<string, Spec>();
-  for (const { config } of [model.replay, model.refine])
-    specs.set(config, await loadFor(home, config));
-  const specOf = (config: string) => specs.get(config) as Spec;
+  const spec = await loadFor(home, model.replay.config);
   const slugs = slugsOf(model.mutants.map(({ name }) => name));
-  const bugs: Bug[] = [];
-  for (const [index, mutant] of model.mutants.entries()) {
-    const { name, source, harm, spec, code } = mutant;
-    const bug = {
-      slug: slugs[index] ?? '',
-      name,
-      source,
-      ...(harm && { harm }),
-      ...(spec && { spec }),
-    };
-    if (code === undefined) {
-      bugs.push({ ...bug, ...endingOf(mutant, undefined, () => undefined) });
-      continue;
+  const read = (path: string): string => host.read(path) ?? '';
+  const planted = model.mutants.map((mutant) => {
+    const texts = applyPatches(mutant.code ?? [], host.read, compiler);
+    return { mutant, texts, runs: {} as Runs };
+  });
+  for (const find of [demonstrated, searched]) {
+    for (const each of planted.filter(({ texts, runs }) => texts.size > 0 && !runs.shortRun)) {
+      if (find === searched && planted.filter(({ runs }) => runs.shortRun).length >= shownMin)
+        break;
+      const faulty = (await graph.load(file, each.texts)).model as Model;
+      try {
+        each.runs = {
+          ...each.runs,
+          ...find(each.mutant, { faulty, correct: model, spec }, each.runs),
+        };
+      } catch (error) {
+        // The nodes fail to start, or start in a state that the mapping cannot read, so there is no run.
+        if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;
+      }
     }
-    const texts = applyPatches(code, host.read, compiler);
+  }
+  const bugs = planted.map(async ({ mutant, texts, runs }, index): Promise<Bug> => {
     const patches: Patch[] = [];
     for (const [path, text] of texts) {
       const compiled = modules.get(path);
@@ -63,64 +59,25 @@ export async function collectBugs(model: Model, home: Home): Promise<readonly Bu
         patches.push(patchBetween(path, compiled, await transpile(path, text)));
     }
     const edits = [...texts].map(([path, text]) =>
-      patchBetween(path, withLineFeeds(host.read(path) ?? ''), withLineFeeds(text)),
+      editOf(path, withLineFeeds(read(path)), withLineFeeds(text)),
     );
-    const functions = changedFunctions(mutant, texts, (path) => host.read(path) ?? '', compiler);
-    const faulty = (await graph.load(file, texts)).model as Model;
-    const played = play(mutant, { faulty, correct: model, specOf });
-    bugs.push({ ...bug, code: { patches, edits, functions }, ...played });
-  }
-  return bugs;
-}
-
-function play(
-  mutant: Mutant & { readonly demonstration?: string },
-  versions: Versions,
-): Pick<Bug, 'script' | 'ending'> {
-  const { faulty, specOf } = versions;
-  const given = mutant.demonstration ?? mutant.shownBy;
-  const bySoak = given === 'soak' ? soakEnding(faulty) : undefined;
-  if (bySoak !== undefined) return { ending: bySoak };
-  try {
-    const hinted = shownByHint(faulty, given, specOf);
-    const shown = hinted ?? shownBySearch(faulty, specOf);
-    const harmful = shown && harmfulRun(versions, shown.script, mutant.spec === undefined);
-    const script = harmful?.script ?? shown?.script;
-    const { ending } = endingOf(mutant, harmful, () => {
-      const summary = script && differentOutcome(versions, script);
-      if (summary !== undefined) return { kind: 'outcome', name: '', summary };
-      return soakEnding(faulty) ?? shown?.direct;
-    });
+    const functions = changedFunctions(mutant, texts, read, compiler);
     return {
-      ...(ending && { ending }),
-      ...(script && (harmful || clientsDiverge(versions, script)) && { script }),
+      slug: slugs[index] ?? '',
+      name: mutant.name,
+      source: mutant.source,
+      ...(mutant.spec && { spec: mutant.spec }),
+      ...(mutant.code && { code: { patches, edits, functions } }),
+      ...runs,
+      script: runs.script ?? runs.shortRun,
     };
-  } catch (error) {
-    // The nodes fail to start, or start in a state that the mapping cannot read, so there is no run.
-    if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;
-    return { ending: { kind: 'code', name: error.name, summary: error.message } };
-  }
+  });
+  return Promise.all(bugs);
 }
 
-/** A run's harm is best. Next comes the model checker's, and then any other. */
-function endingOf(
-  { spec }: Mutant,
-  harmful: Harmful | undefined,
-  otherwise: () => Ending | undefined,
-): Pick<Bug, 'ending'> {
-  const { kind, found } = harmful?.worst ?? {};
-  const ofRun = kind && found && { kind, name: found.name, summary: summaryOf(found) };
-  if (ofRun && harmful && severityOf(harmful.worst) >= namedSeverity) return { ending: ofRun };
-  const summary = `the model checker finds that the specification with this bug violates ${spec?.killedBy}`;
-  const ending: Ending | undefined = spec
-    ? { kind: 'model checker', name: spec.killedBy, summary }
-    : (otherwise() ?? ofRun);
-  return ending === undefined ? {} : { ending };
-}
-
-function soakEnding(faulty: Model): Ending | undefined {
-  const [failure] = faulty.soak === undefined ? [] : soakModel(faulty, { failFast: true }).failures;
-  return failure && { kind: 'soak', name: failure.name, summary: failure.summary };
+/** A deleted statement leaves its indentation behind, which would show a reader where to repair. */
+function editOf(path: string, before: string, after: string): Patch {
+  return patchBetween(path, before, after.replace(/^[ \t]+\n/gm, ''));
 }
 
 function changedFunctions(

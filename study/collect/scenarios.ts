@@ -6,7 +6,7 @@ import type { Session } from '../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../harness/conformance/model.ts';
 import { scenarioRuns } from '../../harness/conformance/replay/play-scenario.ts';
 import { histories } from '../../harness/conformance/replay/replay.ts';
-import { checksOf, type Run } from '../../harness/conformance/replay/run.ts';
+import { checksOf, type Run, unchecked } from '../../harness/conformance/replay/run.ts';
 import { show } from '../../harness/tla/values/print.ts';
 import type { Actor, ProtocolData, ScenarioData } from '../player/data.ts';
 import { phasesOf } from '../player/lanes.ts';
@@ -21,7 +21,9 @@ export interface PlayedScenario {
 /** The model's scenarios; where it has none, a few random histories. */
 export function scenariosOf(model: Model, session: Session): readonly PlayedScenario[] {
   const { scenarios = [] } = model;
-  const runs = [...scenarioRuns(session, checksOf(model), model)];
+  // Only the actions of the steps are needed here. The page checks the properties.
+  const checks = { ...unchecked(checksOf(model)), steps: true, condition: undefined };
+  const runs = [...scenarioRuns(session, checks, model)];
   const scripted = scenarios.map(({ name, source }, index) => ({
     name,
     source,

@@ -9,14 +9,32 @@ export interface Frame {
   readonly crumbs?: Markup | undefined;
   /** For the page of a protocol: its name, which is also that of its data scripts. */
   readonly protocol?: string;
+  /** For a page with a figure from a lesson: its protocol, to whose page the figure's links lead. */
+  readonly borrows?: string | undefined;
 }
 
-export function documentOf({ title, crumbs, protocol }: Frame, main: Markup): string {
+export function documentOf(
+  { title, crumbs, borrows, protocol = borrows }: Frame,
+  main: Markup,
+): string {
   return markup`<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><title>${title}</title><meta name="viewport" content="width=device-width,initial-scale=1"><style>${theme}${new Markup(lanesStyle)}</style><link rel="stylesheet" href="study.css"><link rel="icon" href="data:,"></head>
+<html lang="en"><head><meta charset="utf-8"><title>${title}</title>${borrows && markup`<base href="${borrows}.html">`}<meta name="viewport" content="width=device-width,initial-scale=1"><style>${theme}${new Markup(lanesStyle)}</style><link rel="stylesheet" href="study.css"><link rel="icon" href="data:,"></head>
 <body${protocol && markup` data-protocol="${protocol}"`}><header class="site wide"><nav aria-label="Place in the book"><a class="brand" href="index.html">Lockstep</a>${crumbs}</nav>
 <form class="search" role="search"><input type="search" id="search" placeholder="Search: DNS, backoff, 10.1" aria-label="Search the site" autocomplete="off"><ol id="found" hidden></ol></form></header>
 ${main}
 <script src="search.js" defer></script>${protocol && markup`<script src="study.js" defer></script>`}</body></html>
 `.text;
+}
+
+interface Linked {
+  readonly name: string;
+  readonly title: string;
+}
+
+export function neighboursView(page: Linked, all: readonly Linked[]): Markup {
+  const link = (other: Linked | undefined, rel: string, label: string) =>
+    other &&
+    markup`<a rel="${rel}" href="${other.name}.html"><small>${label}</small>${other.title}</a>`;
+  const index = all.indexOf(page);
+  return markup`<nav class="neighbours wide" aria-label="Other pages">${link(all[index - 1], 'prev', '← Previous')}${link(all[index + 1], 'next', 'Next →')}</nav>`;
 }

@@ -1,13 +1,10 @@
-/** The parts of the Explore view around its stepper: the planted bug, the possible events, and the disabled actions. */
+/** The parts of the Explore view around its stepper: the runs, the possible events, and the disabled actions. */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
-import type { Bug, ScenarioData } from '../player/data.ts';
+import type { ScenarioData } from '../player/data.ts';
 import type { Refusal } from '../player/enabled-actions.ts';
-import { type Located, severityOf, worstOf } from '../player/observe.ts';
 import type { Option } from '../player/options.ts';
-import type { Play } from '../player/player.ts';
-import { verdictOf } from '../player/verdicts.ts';
 import { sentence, showAsked } from '../player/words.ts';
-import { diffView, spaced } from './step-view.ts';
+import { spaced } from './step-view.ts';
 import { wordsMarkup } from './text.ts';
 
 /** The lesson's runs come first. */
@@ -18,42 +15,9 @@ export function runsView(stories: readonly ScenarioData[], taught: readonly stri
     all.length > 0 && markup`<optgroup label="${label}">${all.map(option)}</optgroup>`;
   const first = taught.flatMap((name) => stories.find((story) => story.name === name) ?? []);
   return markup`<option value="" hidden>Choose a run</option>${group('From the lesson', first)}${group(
-    'All tests',
+    'Other scenarios',
     stories.filter((story) => !first.includes(story)),
   )}`;
-}
-
-/** A bug in three parts: the change, the first check that notices it, and the harm. `play` is its run, if it has one. */
-export function bugView(bug: Bug, play: Play | undefined): Markup {
-  const { name, source, harm, code, spec, ending } = bug;
-  const [first] = play?.findings ?? [];
-  const worst = worstOf(play?.findings ?? []);
-  const findingView = (finding: Located) => {
-    const { title, words } = verdictOf(finding, play?.data.properties ?? []);
-    return markup`<p><b>${title}</b> ${wordsMarkup(words)} <a href="#bug=${bug.slug}&amp;step=${finding.index + 1}">Go to this step</a></p>`;
-  };
-  const isInRun = worst !== undefined && severityOf(worst) > 0 && ending?.kind === worst.kind;
-  const end = isInRun
-    ? worst !== first && findingView(worst)
-    : ending &&
-      ending.kind !== 'specification' &&
-      markup`<p>${endingView(ending)} ${ending.kind === 'model checker' && play && markup`<a href="#check=${spec?.config}">Step through its counterexample</a>`}</p>`;
-  const change =
-    code?.functions.map(diffView) ??
-    markup`<p>This bug is planted in the specification only: <code>${spec?.config}</code> replaces one definition.</p>`;
-  return markup`<div class="banner bug" data-ending="${ending?.kind}"><header><h2>${sentence(name)}</h2><small>${sentence(source)}</small></header><ol>
-<li><h3>The change</h3><div class="change">${change}</div></li>${first && markup`<li><h3>The first check that fails</h3>${findingView(first)}</li>`}
-<li><h3>The harm</h3>${harm && markup`<p class="harm">${harm}</p>`}${end}</li></ol><p class="ways">${
-    play && markup`<a href="#bug=${bug.slug}&amp;task=fixed">Replay without the bug</a>`
-  }${spec && play && markup`<a href="#check=${spec.config}">Model-check the same bug</a>`}${
-    code && markup`<a href="#repair=${bug.slug}">Repair it</a>`
-  }<a href="#view=bugs">All bugs</a></p></div>`;
-}
-
-function endingView({ kind, name, summary }: NonNullable<Bug['ending']>): Markup {
-  if (kind === 'outcome') return markup`In this run, ${summary}.`;
-  if (kind !== 'soak') return markup`${sentence(summary)}.`;
-  return markup`The bug shows only in a long run under load, in which the soak's check <b>${name}</b> fails: ${summary}.`;
 }
 
 /** The options by node. A group with many of them is folded. */

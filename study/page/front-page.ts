@@ -1,25 +1,37 @@
-/** The front page: what Lockstep is, where to begin, and the book's table of contents. */
+/** The front page: a running figure, a path for a beginner, the ideas, and the book's table of contents. */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { book, type Chapter, type Entry, placeInBook, sectionsIn } from './book.ts';
 import { documentOf } from './document.ts';
 import type { Guide } from './guides.ts';
-import { codeView } from './step-view.ts';
+import { ideas } from './ideas.ts';
+import type { Rendered } from './markdown.ts';
 import { proseMarkup } from './text.ts';
 
-/** The suggested first protocol, if present. It needs no other chapter of the book. */
-const easiest = 'two-phase-commit';
+/** A path through the protocols, each with the problem that it solves. The first needs no other chapter of the book. */
+const path: Readonly<Record<string, string>> = {
+  'two-phase-commit': 'Commit in two databases, or in neither.',
+  tcp: 'Deliver bytes in order over a network that loses them.',
+  'retry-budget': 'Retry without making an overload worse.',
+  'leader-lease': 'Stop a leader that does not know it was replaced.',
+  raft: 'Agree on one log while servers crash.',
+  'consistent-hashing': 'Add a node, and move only a few keys.',
+  'dynamo-store': 'Read and write without a leader.',
+  crdts: 'Accept writes everywhere, and still converge.',
+  saga: 'Undo a transaction that spans services.',
+  newsql: 'Order transactions with uncertain clocks.',
+};
 
-const action = `Acquire(c) ==
-  /\\ holders = {}
-  /\\ holders' = holders \\cup {c}`;
-
-const handler = `function acquire(lock: Lock, c: Client) {
-  if (lock.holders.length > 0) return undefined;
-  return { ...lock, holders: [...lock.holders, c] };
-}`;
-
-export function frontPage(entries: readonly Entry[], guides: readonly Guide[]): string {
-  const first = entries.find(({ name }) => name === easiest) ?? entries[0];
+/** `lessons` are by page. */
+export function frontPage(
+  entries: readonly Entry[],
+  guides: readonly Guide[],
+  lessons: ReadonlyMap<string, Rendered>,
+): string {
+  const stages = Object.keys(path).flatMap(
+    (name) => entries.find((entry) => entry.name === name) ?? [],
+  );
+  const first = stages[0] ?? entries[0];
+  const [figure] = lessons.get(first?.name ?? '')?.figures.values() ?? [];
   const own = entries.filter((entry) => placeInBook(entry) === undefined);
   const parts = book.flatMap(({ title, chapters }) => {
     const views = chapters.flatMap((chapter) => chapterView(chapter, entries) ?? []);
@@ -27,15 +39,21 @@ export function frontPage(entries: readonly Entry[], guides: readonly Guide[]): 
       ? []
       : markup`<section class="part wide"><h2>${title}</h2><div>${views}</div></section>`;
   });
-  const main = markup`<div class="hero wide"><div><h1>Distributed systems, one step at a time</h1>
-<p class="lead">Each protocol here exists twice: as a TLA+ specification, and as TypeScript code that is checked against it at every step. Both run in your browser. Crash a node, plant a known bug, or edit a line, and see what clients lose.</p>
+  const tile = ({ name, title }: Pick<Entry, 'name' | 'title'>, text = '') =>
+    markup`<li><a href="${name}.html"><b>${title}</b>${text}</a></li>`;
+  const main = markup`<div class="hero prose wide"><h1>Distributed systems, one step at a time</h1>
+<p class="lead">Real code runs on these pages, checked at every step against its TLA+ specification. Crash a node, lose a message or edit a line, and see what clients lose.</p>${figure}
 <p class="ways">${first && markup`<a class="button primary" href="${first.name}.html">Begin with ${inSentence(first.title)}</a>`}${guides.map(
     ({ name, title }) => markup`<a class="button" href="${name}.html">${title}</a>`,
   )}</p></div>
-<div class="excerpt passage"><h4><small>An action of a specification</small></h4>${codeView(action, 'tla')}<h4><small>Its function in the code</small></h4>${codeView(handler, 'ts')}</div></div>
-<main>${parts}${own.length > 0 && markup`<section class="part wide"><h2>${parts.length === 0 ? 'Protocols' : 'Your own'}</h2><ul class="cards">${own.map((entry) => cardView(entry, []))}</ul></section>`}</main>
+<main>${stages.length > 1 && markup`<section class="part wide" id="path"><h2>A first path</h2><ol class="tiles">${stages.map((entry) => tile(entry, path[entry.name]))}</ol></section>`}
+<section class="part wide" id="ideas"><h2>Ideas</h2><ul class="tiles">${ideas.map((idea) => tile(idea, idea.question))}</ul></section>
+${parts}${own.length > 0 && markup`<section class="part wide"><h2>${parts.length === 0 ? 'Protocols' : 'Your own'}</h2><ul class="cards">${own.map((entry) => cardView(entry, []))}</ul></section>`}</main>
 ${parts.length > 0 && markup`<footer class="wide"><p>The chapters and sections are those of <i>Understanding Distributed Systems</i> by Roberto Vitillo, second edition.</p></footer>`}`;
-  return documentOf({ title: 'Lockstep: distributed systems, one step at a time' }, main);
+  return documentOf(
+    { title: 'Lockstep: distributed systems, one step at a time', borrows: figure && first?.name },
+    main,
+  );
 }
 
 /** Undefined if no protocol covers the chapter. */
@@ -76,7 +94,5 @@ function summaryOf(promise: string): string {
 }
 
 function cardView({ name, title, promise, guarantee }: Entry, sections: readonly string[]): Markup {
-  return markup`<li><a href="${name}.html"><h4>${title}<small>${rangeOf(sections)}</small></h4><p>${proseMarkup(summaryOf(promise))}</p>${
-    guarantee && markup`<p class="guarantee"><small>Guarantee</small> ${proseMarkup(guarantee)}</p>`
-  }</a></li>`;
+  return markup`<li><a href="${name}.html"><h4>${title} <small>${rangeOf(sections)}</small></h4><p>${proseMarkup(guarantee ?? summaryOf(promise))}</p></a></li>`;
 }

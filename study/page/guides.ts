@@ -1,7 +1,8 @@
-/** The pages that belong to no protocol: "How to read TLA+", and the table of guarantees. */
+/** The pages that belong to no protocol: the ideas, "How to read TLA+", and the table of guarantees. */
 import { markup } from '../../harness/conformance/report/markup.ts';
-import { documentOf } from './document.ts';
-import { renderMarkdown } from './markdown.ts';
+import { documentOf, neighboursView } from './document.ts';
+import { type Idea, ideas } from './ideas.ts';
+import { type Rendered, renderMarkdown } from './markdown.ts';
 import { type SearchDocument, searchDocuments } from './search-index.ts';
 import { tlaGuide } from './tla-guide.ts';
 
@@ -19,18 +20,41 @@ export function guidePages(pages: ReadonlySet<string>, guarantees = ''): readonl
   const guide = (name: string, title: string, text: string): Guide => {
     const rendered = renderMarkdown(text, { folder: 'docs', pages });
     const main = markup`<div class="top wide"><h1>${title}</h1></div><main class="prose wide"><p class="lead">${rendered.lead}</p>${rendered.body}</main><footer></footer>`;
-    return {
-      name,
-      title,
-      page: documentOf({ title: `${title} · Lockstep` }, main),
-      documents: searchDocuments(
-        { name, title, promise: '', topic: undefined, book: [] },
-        rendered,
-      ),
-    };
+    const page = documentOf({ title: `${title} · Lockstep` }, main);
+    return { name, title, page, documents: documentsOf(name, title, rendered) };
   };
   return [
     guide('tla', 'How to read TLA+', tlaGuide),
     ...(isComplete ? [guide('guarantees', 'Which protocol guarantees what', guarantees)] : []),
   ];
+}
+
+/** `lessons` are by page. An idea has its figure only if the site has the lesson that it comes from. */
+export function ideaPage(idea: Idea, lessons: ReadonlyMap<string, Rendered>): Guide {
+  const { name, title, text, figure } = idea;
+  const unlinked = new Set(ideas.filter((other) => other !== idea));
+  const rendered = renderMarkdown(text, {
+    folder: 'specs',
+    pages: new Set(lessons.keys()),
+    unlinked,
+  });
+  const live = lessons.get(figure.protocol)?.figures.get(figure.name);
+  const main = markup`<div class="top wide"><h1>${title}</h1></div><main class="prose wide"><p class="lead">${rendered.lead}</p>${
+    live && markup`${live}<p>${figure.note}</p>`
+  }${rendered.body}</main>${neighboursView(idea, ideas)}<footer></footer>`;
+  const crumbs = markup`<a href="index.html#ideas">Ideas</a>`;
+  const page = documentOf(
+    { title: `${title} · Lockstep`, crumbs, borrows: live && figure.protocol },
+    main,
+  );
+  const documents = documentsOf(name, title, rendered).map((each) => ({ ...each, isIdea: true }));
+  return { name, title, page, documents };
+}
+
+function documentsOf(
+  name: string,
+  title: string,
+  { sections }: Rendered,
+): readonly SearchDocument[] {
+  return searchDocuments({ name, title, promise: '', topic: undefined, book: [] }, sections);
 }

@@ -9,6 +9,7 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import type { ConfigData } from '../player/data.ts';
 import { readSequence } from '../player/sequence.ts';
 import { sentence, slugsOf } from '../player/words.ts';
+import { type Idea, ideas } from './ideas.ts';
 import { sequenceView } from './sequence-view.ts';
 import { codeView } from './step-view.ts';
 import { stepperView } from './stepper-view.ts';
@@ -21,6 +22,8 @@ export interface Surroundings {
   readonly texts?: ReadonlyMap<string, string>;
   readonly configs?: readonly ConfigData[];
   readonly model?: Pick<Model, 'scenarios' | 'mutants' | 'lesson'>;
+  /** The ideas whose terms are still to be linked. Rendering removes each one that it links. */
+  readonly unlinked?: Set<Idea> | undefined;
 }
 
 export interface Section {
@@ -35,9 +38,10 @@ export interface Rendered {
   readonly body: Markup;
   /** The text before the first heading has an empty title. */
   readonly sections: readonly Section[];
-  /** The scenarios and the mutants that the diagrams show, by name. */
+  /** The scenarios that the diagrams show, by name. */
   readonly scenarios: readonly string[];
-  readonly bugs: readonly string[];
+  /** The marked code blocks of the body, by name, for other pages to borrow. */
+  readonly figures: ReadonlyMap<string, Markup>;
 }
 
 /** The comment above a code block: `<!-- scenario: name -->`. */
@@ -52,8 +56,28 @@ const markerOf = (token: Token | undefined): Marker | undefined => {
   return kind === undefined ? undefined : { kind, name };
 };
 
+/** A README's lesson ends at the heading `# Reference`. */
+export function renderReadme(
+  text: string,
+  around: Surroundings,
+): Readonly<Record<'lesson' | 'reference', Rendered>> {
+  const all = lexer(text) as MarkedToken[];
+  const found = all.findIndex(
+    (each) => each.type === 'heading' && each.depth === 1 && each.text === 'Reference',
+  );
+  const end = found < 0 ? all.length : found;
+  return {
+    lesson: rendered(all.slice(0, end), { ...around, unlinked: new Set(ideas) }),
+    reference: rendered(all.slice(end), around),
+  };
+}
+
 export function renderMarkdown(text: string, around: Surroundings): Rendered {
-  const all = lexer(text).filter(({ type }) => type !== 'space') as MarkedToken[];
+  return rendered(lexer(text), around);
+}
+
+function rendered(given: readonly Token[], around: Surroundings): Rendered {
+  const all = given.filter(({ type }) => type !== 'space') as MarkedToken[];
   const [first] = all;
   const tokens = first?.type === 'heading' && first.depth === 1 ? all.slice(1) : all;
   const lead = tokens[0]?.type === 'paragraph' ? tokens[0] : undefined;
@@ -65,14 +89,19 @@ export function renderMarkdown(text: string, around: Surroundings): Rendered {
     else if (token.type !== 'code' && token.type !== 'html')
       last.text += ` ${token.raw.replace(/\]\([^)]*\)|[[*`|]|-{3,}/g, '').replace(/\s+/g, ' ')}`;
   }
-  const named = (wanted: string): readonly string[] =>
-    tokens.map(markerOf).flatMap((marker) => (marker?.kind === wanted ? marker.name : []));
+  const markers = tokens.map(markerOf);
+  const figures = tokens.flatMap((token, index) => {
+    const marker = markers[index - 1];
+    return marker && token.type === 'code'
+      ? [[marker.name, codeBlock(token, marker, around)] as const]
+      : [];
+  });
   return {
     lead: lead && inline(lead.tokens, around),
     body: blocks(tokens.slice(lead ? 1 : 0), around),
     sections,
-    scenarios: named('scenario'),
-    bugs: named('bug'),
+    scenarios: markers.flatMap((marker) => (marker?.kind === 'scenario' ? marker.name : [])),
+    figures: new Map(figures),
   };
 }
 
@@ -84,23 +113,16 @@ function anchorOf(title: string): string {
     .replaceAll(' ', '-');
 }
 
-const citation = /^(Sources?:|Book sections? )/;
-
 function blocks(all: readonly Token[], around: Surroundings): Markup {
   const tokens = all.filter(({ type }) => type !== 'space') as MarkedToken[];
   return markup`${tokens.map((token, index) => {
-    // Citations are set in small type, so that the first run comes sooner.
-    const isCitation =
-      citation.test(token.raw) ||
-      (token.type === 'list' && /^Sources:\s*$/.test(tokens[index - 1]?.raw ?? ''));
-    const kind = isCitation && markup` class="sources"`;
     switch (token.type) {
       case 'heading': {
         const depth = Math.max(2, token.depth);
-        return markup`<h${depth} id="s-${anchorOf(token.text)}">${inline(token.tokens, around)}</h${depth}>`;
+        return markup`<h${depth} id="s-${anchorOf(token.text)}">${inline(token.tokens, { ...around, unlinked: undefined })}</h${depth}>`;
       }
       case 'paragraph':
-        return markup`<p${kind}>${inline(token.tokens, around)}</p>`;
+        return markup`<p>${inline(token.tokens, around)}</p>`;
       case 'code':
         return codeBlock(token, markerOf(tokens[index - 1]), around);
       case 'blockquote':
@@ -109,7 +131,7 @@ function blocks(all: readonly Token[], around: Surroundings): Markup {
         const items = token.items.map((item) => markup`<li>${blocks(item.tokens, around)}</li>`);
         return token.ordered
           ? markup`<ol start="${token.start}">${items}</ol>`
-          : markup`<ul${kind}>${items}</ul>`;
+          : markup`<ul>${items}</ul>`;
       }
       case 'table':
         return tableView(token, around);
@@ -153,7 +175,7 @@ function inline(tokens: readonly Token[], around: Surroundings): Markup {
       case 'link': {
         const [href, text] = [
           hrefOf(token.href, around),
-          inline(token.tokens, { ...around, configs: [] }),
+          inline(token.tokens, { ...around, configs: [], unlinked: undefined }),
         ];
         return href === undefined ? text : markup`<a href="${href}">${text}</a>`;
       }
@@ -163,14 +185,24 @@ function inline(tokens: readonly Token[], around: Surroundings): Markup {
         return token.raw.replace(/<!--[\s\S]*?-->/g, '');
       case 'text':
         if (token.tokens !== undefined) return inline(token.tokens, around);
-        return token.text.replace(
-          /&(lt|gt|amp|quot|nbsp);/g,
-          (_, name: string) => entities[name] ?? '',
+        return withTerms(
+          token.text.replace(/&(lt|gt|amp|quot|nbsp);/g, (_, name: string) => entities[name] ?? ''),
+          around,
         );
       default:
         return 'text' in token ? token.text : token.raw;
     }
   })}`;
+}
+
+function withTerms(text: string, around: Surroundings): Markup | string {
+  for (const idea of around.unlinked ?? []) {
+    const { 0: term, index = 0 } = idea.term.exec(text) ?? {};
+    if (term === undefined) continue;
+    around.unlinked?.delete(idea);
+    return markup`${withTerms(text.slice(0, index), around)}<a class="term" href="${idea.name}.html" title="${idea.title}: ${idea.question}">${term}</a>${withTerms(text.slice(index + term.length), around)}`;
+  }
+  return text;
 }
 
 /** The name of a configuration, also in the short form `...BrokenLate`, links to its result. */
@@ -234,7 +266,8 @@ function figureHead(marker: Marker | undefined, { model }: Surroundings): Markup
   if (marker.kind !== 'bug')
     return markup`<figcaption><b>${title}</b><a class="explore" hidden>Explore this run</a></figcaption>`;
   const slug = slugsOf(mutants.map(({ name }) => name))[index];
-  return markup`<figcaption class="bug"><b><small>Planted bug</small> ${title}</b><a href="#bug=${slug}">See the change</a></figcaption>`;
+  const isNaive = /^the naive design/i.test(mutants[index]?.source ?? '');
+  return markup`<figcaption class="bug" id="s-bug-${slug}"><b><small>${isNaive ? 'Without the protocol' : 'Planted bug'}</small> ${title}</b><a href="#bug=${slug}">See the change</a></figcaption>`;
 }
 
 /** The configurations that the `lockstep check` commands in a block search. */

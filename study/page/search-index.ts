@@ -1,6 +1,6 @@
 /** What the search finds: each section of each page, with the book's section numbers and the names in the specification. */
 import { type Entry, placeInBook } from './book.ts';
-import type { Rendered } from './markdown.ts';
+import type { Section } from './markdown.ts';
 
 export interface SearchDocument {
   /** The link. */
@@ -11,11 +11,12 @@ export interface SearchDocument {
   readonly about: string;
   readonly heading: string;
   readonly text: string;
+  readonly isIdea?: boolean;
 }
 
 export function searchDocuments(
   entry: Entry,
-  { sections }: Rendered,
+  sections: readonly Section[],
   texts: ReadonlyMap<string, string> = new Map(),
 ): readonly SearchDocument[] {
   const { name, title: page, book } = entry;

@@ -1,5 +1,4 @@
 /** The checks that a reader can start: the model checker, and histories of the code. They run in a worker. */
-import { summaryOf } from '../../harness/conformance/explain/finding.ts';
 import { replay } from '../../harness/conformance/replay/replay.ts';
 import { variationOf } from '../../harness/conformance/replay/variation.ts';
 import { check } from '../../harness/tla/check.ts';
@@ -11,7 +10,8 @@ import { keySteps, runPlayback } from './frames.ts';
 import { worstOf } from './observe.ts';
 import { type Recording, recordingOf } from './playback.ts';
 import type { Play, Player } from './player.ts';
-import { sentence } from './words.ts';
+import { verdictOf } from './verdicts.ts';
+import { plainText, sentence } from './words.ts';
 
 export interface CheckPlan {
   /** The configurations to model-check, in order. */
@@ -124,7 +124,8 @@ async function playHistories(player: Player, change: CodeChange | undefined): Pr
 function failureOf(play: Play): Outcome | undefined {
   const worst = worstOf(play.findings);
   if (worst === undefined) return undefined;
-  const failed = { verdict: 'violation', words: `${sentence(summaryOf(worst.found))}.` } as const;
+  const { title, words } = verdictOf(worst, play);
+  const failed = { verdict: 'violation', words: `${title} ${plainText(words)}` } as const;
   const stops = keySteps(play)
     .filter((index) => index <= worst.index)
     .slice(-stopsMax);

@@ -6,10 +6,11 @@ import type { TraceState } from '../../harness/tla/trace/label.ts';
 import { callText } from './call-text.ts';
 import { changesIn } from './changes.ts';
 import type { ProtocolData } from './data.ts';
+import { falseInvariants } from './observe.ts';
 import { passageOf } from './passages.ts';
 import type { Frame, Recording, Verdict } from './playback.ts';
 import { stateTables } from './state-tables.ts';
-import { falseInvariants, violationOf, wordsOfProperty } from './verdicts.ts';
+import { violationOf, wordsOfProperty } from './verdicts.ts';
 import { sentence, strong } from './words.ts';
 
 export function counterexampleOf(data: ProtocolData, spec: Spec, found: Counterexample): Recording {

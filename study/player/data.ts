@@ -69,24 +69,14 @@ export interface CodeChange {
 /** A run as an event list, with everything that is needed to play it. */
 export interface Script extends Variation {
   readonly events: readonly Event[];
-  /** The bounds: those of random histories (the default), or those of exhaustive refinement checking. */
-  readonly scope?: 'replay' | 'refine';
   /** After the events, the faults stop and the system settles. */
   readonly settles?: boolean;
+  /** Set for a bug's demonstration, in which any answer that the correct code does not give is a harm. */
+  readonly comparesAnswers?: boolean;
 }
 
-/** What a bug ends in. */
-export interface Ending {
-  /**
-   * `clients`, `invariant` and `code` are findings of its run, or `code` of a scenario without one. `soak` is a bound
-   * under load, and `model checker` a property of the specification with the same bug. An `outcome` is an answer that
-   * the correct code would not give. `specification` means that no harm was found, only a refused step.
-   */
-  readonly kind: FindingKind | 'soak' | 'model checker' | 'outcome';
-  /** The property, the condition or the bound. */
-  readonly name: string;
-  readonly summary: string;
-}
+/** The visible steps in which a bug must reach its harm. */
+export const shownStepsMax = 25;
 
 /** Which check made a finding: the client history's, an invariant, a property of the code, or the comparison of steps. */
 export type FindingKind = 'clients' | 'invariant' | 'code' | 'specification';
@@ -96,15 +86,16 @@ export interface Bug {
   readonly slug: string;
   readonly name: string;
   readonly source: string;
-  readonly harm?: string;
+  /** Absent if neither run reaches a harm. */
+  readonly harm?: string | undefined;
   /** `edits` are the same change in the sources. */
   readonly code?: CodeChange & { readonly edits: readonly Patch[] };
-  /** A run that shows the bug. Absent if it is only in the specification, or shows only under load. */
-  readonly script?: Script;
+  /** Its whole demonstration, which a README's diagram follows. */
+  readonly script?: Script | undefined;
+  /** A run that ends in the harm, within `shownStepsMax` visible steps. */
+  readonly shortRun?: Script | undefined;
   /** The same mistake in the specification: a configuration in which the model checker finds it. */
   readonly spec?: { readonly config: string; readonly killedBy: string };
-  /** Absent if no check notices the bug. */
-  readonly ending?: Ending;
 }
 
 /**

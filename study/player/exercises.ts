@@ -1,87 +1,93 @@
-/** Exercises, made from a protocol's bugs. The same bugs always give the same exercises. */
-import type { Bug, PropertyText, Script } from './data.ts';
-import { isFault } from './options.ts';
+/**
+ * Exercises, made from the runs of a protocol's bugs. Every answer is decided by such a run. Each exercise has a bug of
+ * its own, so that none gives away another.
+ */
+import type { Event } from '../../harness/simulation/event.ts';
+import { keyOf } from '../../harness/simulation/key.ts';
+import type { World } from '../../harness/simulation/world.ts';
+import type { Bug, PropertyText } from './data.ts';
+import { stateOf } from './frames.ts';
+import { eventsOf, harmsIn, type Located } from './observe.ts';
+import { optionsIn } from './options.ts';
+import type { Play } from './player.ts';
 
-export type Exercise = { readonly id: string; readonly bug: Bug } & (
-  | /** Which property does the model checker report? */
-  { readonly kind: 'predict'; readonly choices: readonly PropertyText[]; readonly answer: number }
-  /** Which change causes this harm? */
-  | { readonly kind: 'find'; readonly choices: readonly Bug[]; readonly answer: number }
-  /** Make a check fail, by choosing the events. */
-  | { readonly kind: 'break'; readonly faultsMax: number }
-  /** Edit the code until all checks pass. */
-  | { readonly kind: 'repair' }
-);
+/** A bug with a run that reaches its harm. */
+export interface PlayedBug {
+  readonly bug: Bug;
+  readonly play: Play;
+  readonly harm: Located;
+}
 
-const eachMax = 2;
+/** A property, and its violation in the run. Without one, it holds in every state of the run. */
+export interface Choice extends PropertyText {
+  readonly violation?: Located | undefined;
+}
 
-export function exercisesOf(
-  bugs: readonly Bug[],
-  properties: readonly PropertyText[],
-): readonly Exercise[] {
-  const small = bugs.filter(({ code }) => code?.functions.length === 1);
-  const playable = small
-    .filter(({ script, ending }) => script && /clients|invariant|code/.test(ending?.kind ?? ''))
-    .sort((a, b) => (a.script?.events.length ?? 0) - (b.script?.events.length ?? 0));
-  const breakable = playable.filter(({ script }) => script?.settles !== true);
-  const common = <Kind extends Exercise['kind']>(kind: Kind, bug: Bug) => ({
-    kind,
-    bug,
-    id: `${kind}-${bug.slug}`,
-  });
-  const predictions = bugs.flatMap((bug, index) => {
-    const right = properties.find(({ names }) => names.includes(bug.spec?.killedBy ?? ''));
-    const others = properties.filter((each) => each !== right);
-    return right && others.length > 0
-      ? { ...common('predict', bug), ...among(right, others, index) }
-      : [];
-  });
-  const searches = [...small].reverse().flatMap((bug, index) => {
-    const others = small.filter((each) => placeOf(each) !== placeOf(bug) && each.harm !== bug.harm);
-    return bug.harm && others.length > 0
-      ? { ...common('find', bug), ...among(bug, others, index) }
-      : [];
-  });
+export interface Exercise extends PlayedBug {
+  readonly id: string;
+  /** Say which property a run violates, choose events that violate one, or edit the code until all checks pass. */
+  readonly kind: 'predict' | 'break' | 'repair';
+}
+
+export function exercisesOf(bugs: readonly PlayedBug[]): readonly Exercise[] {
+  const unused = new Set(bugs);
+  const take = (kind: Exercise['kind'], fits: (each: PlayedBug) => unknown): Exercise | [] => {
+    const found = [...unused].find(fits);
+    if (found === undefined) return [];
+    unused.delete(found);
+    return { ...found, kind, id: `${kind}-${found.bug.slug}` };
+  };
   return [
-    ...predictions.slice(0, eachMax),
-    ...searches.slice(0, eachMax),
-    ...breakable
-      .slice(0, eachMax)
-      .map((bug) => ({ ...common('break', bug), faultsMax: faultsIn(bug.script) })),
-    ...playable
-      .slice(-eachMax - 1)
-      .slice(0, eachMax)
-      .map((bug) => common('repair', bug)),
-  ];
+    take('predict', ({ bug, play }) => bug.shortRun && choicesOf(play).length > 0),
+    take('break', ({ bug, play }) => bug.shortRun && puzzleOf(play)),
+    take('repair', ({ bug }) => bug.code?.functions.length === 1),
+  ].flat();
 }
 
-const placeOf = ({ code }: Bug): string =>
-  `${code?.functions[0]?.file} ${code?.functions[0]?.name}`;
-
-/** The right choice among up to two others. `turn` varies them, and its position. */
-function among<T>(right: T, others: readonly T[], turn: number) {
-  const from = (2 * turn + others.length) % others.length;
-  const wrong = [...others.slice(from), ...others.slice(0, from)].slice(0, 2);
-  const answer = (turn + others.length) % (wrong.length + 1);
-  return { choices: [...wrong.slice(0, answer), right, ...wrong.slice(answer)], answer };
+/** One property that the run violates, among up to two that it does not. Empty if either kind is missing. */
+export function choicesOf({ data, session, run, findings }: Play): readonly Choice[] {
+  if (session.infers || run.steps.some(({ after }) => !stateOf(session, after))) return [];
+  const harms = harmsIn(findings);
+  const all = data.properties.map((property) => ({
+    ...property,
+    violation: harms.find(({ found }) => property.names.includes(found.name)),
+  }));
+  const isChecked = (name: string) =>
+    session.spec.invariants.includes(name) && !name.endsWith('TypeOK');
+  const wrong = all
+    .filter(({ names, violation }) => !violation && names.every(isChecked))
+    .slice(0, 2);
+  const right = all.find(({ violation }) => violation?.kind === 'invariant');
+  if (right === undefined || wrong.length === 0) return [];
+  return wrong.toSpliced(run.steps.length % (wrong.length + 1), 0, right);
 }
 
-export function faultsIn(script: Pick<Script, 'events'> | undefined): number {
-  return (script?.events ?? []).filter((event) => isFault(event) || 'crashAfter' in event).length;
+/** A run up to its first harm. The reader is given its first events, and has a button for each of the others. */
+export interface Puzzle {
+  readonly events: readonly Event[];
+  readonly given: number;
 }
 
-/** The number of events that the reader has to find in a `break` exercise. */
-const eventsLeft = 5;
+const eventsLeftMax = 4;
 
-/** The events that are given in a `break` exercise. They include all that have no button. */
-export function openingOf({ events }: Script, harmIndex: number): Script['events'] {
-  const hidden = events
-    .slice(0, harmIndex + 1)
-    .findLastIndex(
-      (event) => 'crashAfter' in event || /startClock|drift|jump|pause/.test(event.type),
-    );
-  return events.slice(
-    0,
-    Math.max(1, Math.min(harmIndex, Math.max(hidden + 1, harmIndex + 1 - eventsLeft))),
-  );
+export function puzzleOf(play: Play): Puzzle | undefined {
+  // These two harms are defined only for the demonstration's own events.
+  const harms = harmsIn(play.findings).filter(({ found }) => !/settled|scenario/.test(found.kind));
+  if (harms.length === 0) return undefined;
+  const steps = play.run.steps.slice(0, Math.min(...harms.map(({ index }) => index)) + 1);
+  const hidden = steps.findLastIndex(({ before, event }) => buttonFor(play, before, event) < 0);
+  const given = Math.max(1, hidden + 1, steps.length - eventsLeftMax);
+  return given < steps.length - 1 ? { events: eventsOf({ steps }), given } : undefined;
+}
+
+function buttonFor({ session }: Play, world: World, event: Event): number {
+  return optionsIn(session.scope, world).findIndex((each) => keyOf(each.event) === keyOf(event));
+}
+
+/** The index of the option that continues the solution. Undefined if the reader's run has left it. */
+export function hintFor({ events }: Puzzle, own: Play): number | undefined {
+  const taken = eventsOf(own.run);
+  const next = events[taken.length];
+  const isOnTrack = keyOf(taken) === keyOf(events.slice(0, taken.length));
+  return next && isOnTrack ? buttonFor(own, own.run.world, next) : undefined;
 }

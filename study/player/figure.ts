@@ -54,7 +54,7 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
       caption: captionOf(row, nodes),
       verdicts:
         isLast && worst !== undefined
-          ? [verdictOf(worst, play.data.properties)]
+          ? [verdictOf(worst, play)]
           : whole.verdicts.filter(({ kind }) => kind === wanted).slice(0, 1),
       correct: isLast ? whole.correct : undefined,
     };

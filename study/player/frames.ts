@@ -25,7 +25,7 @@ import { lampsAt, verdictOf } from './verdicts.ts';
  * The steps in which the specification moves, something fails, or a client or the network sees something. The steps
  * before the specification first moves, such as the syncs of a starting node, are left out.
  */
-export function keySteps({ run, findings }: Play): readonly number[] {
+export function keySteps({ run, findings }: Pick<Play, 'run' | 'findings'>): readonly number[] {
   const moves = (index: number): boolean => (run.explained[index]?.kind ?? 'stutter') !== 'stutter';
   const isVisible = ({ event, effects, before }: Applied): boolean =>
     (isFault(event) && !isUndeliverable(event, before)) ||
@@ -112,7 +112,7 @@ export function framesOf(
       lamps: lampsAt(play, index, after),
       verdicts: findings
         .filter((each) => since < each.index && each.index <= index)
-        .map((each) => verdictOf(each, data.properties)),
+        .map((each) => verdictOf(each, play)),
       planted: play.change?.functions ?? [],
       correct: correct
         ? {

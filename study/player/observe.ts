@@ -17,8 +17,11 @@ import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
 import { enabledEvents } from '../../harness/simulation/enabled.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';
+import { orError } from '../../harness/tla/diagnostic.ts';
+import type { Spec, State } from '../../harness/tla/spec.ts';
 import type { FindingKind, Script } from './data.ts';
 import { withLocalNumbers } from './local-numbers.ts';
+import { wrongAnswer } from './wrong-answer.ts';
 
 /** A model in one scope and setting, bound to its specification. */
 export interface Bound {
@@ -39,6 +42,10 @@ export interface Observed {
   readonly findings: readonly Located[];
 }
 
+export function eventsOf({ steps }: Pick<Run, 'steps'>): readonly Event[] {
+  return steps.map(({ event }) => event);
+}
+
 /** Only the checks of what clients saw. */
 export function clientChecks(model: Model): Checks {
   return { ...checksOf(model), steps: false, invariants: false, nodes: false, monitors: [] };
@@ -54,16 +61,17 @@ export function observe(bound: Bound, script: Script): Observed {
   if (first === undefined) return { run: strict, findings: [] };
   if (first.kind === 'clients') return { run: strict, findings: [first] };
   const run = play(clientChecks(model));
-  const ofCode =
-    first.kind === 'code' ? strict : play({ ...checksOf(model), steps: false, invariants: false });
-  const all = [first, ...invariantsIn(bound, run, first.index), findingOf(ofCode), findingOf(run)];
-  const byClass = new Map<string, Located>();
+  const bySteps =
+    first.kind === 'code' ? findingOf(play({ ...clientChecks(model), steps: true })) : undefined;
+  const all = [first, bySteps, ...invariantsIn(bound, run, first.index), findingOf(run)];
+  const keyOf = ({ kind, found }: Located): string => `${kind} ${found.name}`;
+  const distinct = new Map<string, Located>();
   for (const each of all)
-    if (each !== undefined && !byClass.has(each.found.class)) byClass.set(each.found.class, each);
+    if (each !== undefined && !distinct.has(keyOf(each))) distinct.set(keyOf(each), each);
   const explained = run.steps.map((step, i) => strict.explained[i] ?? explainedOf(session, step));
   return {
     run: { ...run, explained },
-    findings: [...byClass.values()].sort((a, b) => a.index - b.index),
+    findings: [...distinct.values()].sort((a, b) => a.index - b.index),
   };
 }
 
@@ -97,18 +105,32 @@ export function explainedOf(session: Session, step: Run['steps'][number]): Expla
   return answer;
 }
 
-/** The first violated invariant of each state from this step on, in every mapped module. */
-function invariantsIn({ model, session }: Bound, { steps }: Run, from: number): readonly Located[] {
+/** The invariants that are false in a state. One that cannot be evaluated there counts as false. */
+export function falseInvariants(spec: Spec, state: State | undefined): readonly string[] {
+  if (state === undefined || orError(() => spec.violatedInvariant(state)) === undefined) return [];
+  return spec.invariants.filter((name) => orError(() => spec.explainInvariant(name, state)));
+}
+
+/** The first violation of each invariant from this step on, in every mapped module. */
+export function invariantsIn(
+  { model, session }: Bound,
+  { steps }: Run,
+  from: number,
+): readonly Located[] {
   const located = new Map<string, Located>();
   for (const each of [session, ...furtherSessions(session, model)]) {
     if (each.infers) continue;
+    const seen = new Set<State>();
     for (const [offset, { after }] of steps.slice(from).entries()) {
       orThrown(() => {
         const state = each.stateOf(after);
-        const name = each.violatedInvariant(state);
-        if (name === undefined || located.has(name)) return undefined;
-        const found = violatedInvariant(each.spec, name, state);
-        located.set(name, { index: from + offset, kind: 'invariant', found });
+        if (seen.has(state) || each.violatedInvariant(state) === undefined) return undefined;
+        seen.add(state);
+        for (const name of falseInvariants(each.spec, state)) {
+          if (located.has(name)) continue;
+          const found = violatedInvariant(each.spec, name, state);
+          located.set(name, { index: from + offset, kind: 'invariant', found });
+        }
         return undefined;
       });
     }
@@ -116,28 +138,24 @@ function invariantsIn({ model, session }: Bound, { steps }: Run, from: number): 
   return [...located.values()];
 }
 
-const severities: Readonly<Record<FindingKind, number>> = {
-  clients: 4,
-  invariant: 3,
-  code: 2,
-  specification: 0,
-};
-
-/** From this severity on, a finding names a property or something that a client saw. */
-export const namedSeverity = 2;
-
 /**
- * How much a finding says about harm: 0 for a refused step, and 1 for a type invariant or an exception. A wrong final
- * state says less than an invariant, which names the step at which things went wrong.
+ * The findings that are a harm, worst first: what clients see, then the named invariants, of which a later one follows
+ * from an earlier one, and last a wrong final state. A refused step or a property of the code is only a symptom.
  */
-export function severityOf({ kind, found }: Located): number {
-  if (found.name === 'TypeOK' || found.kind === 'exception') return Math.min(1, severities[kind]);
-  return found.kind === 'settled' ? namedSeverity : severities[kind];
+export function harmsIn(findings: readonly Located[]): readonly Located[] {
+  const clients = findings.filter(({ kind }) => kind === 'clients');
+  return [
+    ...clients.filter(({ found }) => found.kind !== 'settled'),
+    ...findings
+      .filter(({ kind, found }) => kind === 'invariant' && !found.name.endsWith('TypeOK'))
+      .sort((a, b) => b.index - a.index),
+    ...clients.filter(({ found }) => found.kind === 'settled'),
+  ];
 }
 
-/** The earliest of the most severe findings. */
+/** The worst harm, or else the first finding. */
 export function worstOf(findings: readonly Located[]): Located | undefined {
-  return [...findings].sort((a, b) => severityOf(b) - severityOf(a))[0];
+  return harmsIn(findings)[0] ?? findings[0];
 }
 
 /** A run of the correct code that follows a run of faulty code as closely as it can. */
@@ -168,7 +186,7 @@ export function counterpartOf(
 }
 
 /** The same event for a message of the same type and route, whose content differs. */
-function similarEvent(world: World, event: Event): Event | undefined {
+export function similarEvent(world: World, event: Event): Event | undefined {
   if (!('message' in event)) return undefined;
   const { type, source, dest } = event.message;
   const deliverable = enabledEvents(world).flatMap((each) =>
@@ -189,5 +207,12 @@ export function observeBeside(
   const { run, findings } = observe(faulty, script);
   const counterpart = counterpartOf(correct, run, script.settles);
   const shared = counterpart.run.found?.class;
-  return { run, counterpart, findings: findings.filter(({ found }) => found.class !== shared) };
+  const own = findings.filter(({ found }) => found.class !== shared);
+  const isCompared = script.comparesAnswers && !script.settles && harmsIn(own).length === 0;
+  const answer = isCompared ? wrongAnswer(run, counterpart.run, correct.model) : undefined;
+  const all = answer === undefined ? own : [...own, { ...answer, kind: 'clients' } as const];
+  // Beside a harm, a property of the code only distracts.
+  const told =
+    harmsIn(all).length === 0 ? all : all.filter(({ found }) => found.kind !== 'property');
+  return { run, counterpart, findings: told.sort((a, b) => a.index - b.index) };
 }

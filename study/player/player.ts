@@ -95,7 +95,7 @@ export function createPlayer(data: ProtocolData, shared: SharedModules): Player 
 /** Binds a model in the scope and the setting of a script. */
 export function boundFor(fixed: Model, script: Script, specOf: (config: string) => Spec): Bound {
   const model = inVariation(fixed, script);
-  const scope = model[script.scope ?? 'replay'];
+  const scope = model.replay;
   const spec = specOf(scope.config);
   return { model, session: bind(spec, model.mapping, scope, sharedCache(spec)) };
 }

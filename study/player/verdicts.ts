@@ -1,25 +1,24 @@
 /** Findings in the page's words, and the properties of a run as lamps. */
 import { type Finding, summaryOf } from '../../harness/conformance/explain/finding.ts';
 import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
-import { showValue } from '../../harness/simulation/describe.ts';
-import { orError } from '../../harness/tla/diagnostic.ts';
-import type { Falsehood, Spec, State } from '../../harness/tla/spec.ts';
+import type { Falsehood, State } from '../../harness/tla/spec.ts';
 import type { PropertyText } from './data.ts';
 import { contradiction } from './false-conjuncts.ts';
-import type { Located } from './observe.ts';
+import { operationText } from './history.ts';
+import { falseInvariants, type Located } from './observe.ts';
 import type { FalsePlace, Lamp, Verdict } from './playback.ts';
 import type { Play } from './player.ts';
-import { code, sentence, showAsked, value, type Words } from './words.ts';
+import { code, sentence, value, type Words } from './words.ts';
 
 const titles: Readonly<Record<Finding['kind'], string>> = {
   step: 'The specification refuses this step.',
   initial: 'The specification refuses the initial state.',
   invariant: 'A property is violated.',
-  property: 'A property of the code is violated.',
+  property: 'A requirement on the code is violated.',
   consistency: 'Clients see the bug.',
   condition: 'Clients see the bug.',
-  settled: 'The run ends badly.',
-  scenario: 'The scenario does not end as expected.',
+  settled: 'The system does not recover.',
+  scenario: 'A client sees the bug.',
   exception: 'The code throws an exception.',
 };
 
@@ -27,13 +26,13 @@ export function wordsOfProperty(name: string, properties: readonly PropertyText[
   return properties.find(({ names }) => names.includes(name))?.words ?? '';
 }
 
-export function verdictOf({ kind, found }: Located, properties: readonly PropertyText[]): Verdict {
+export function verdictOf({ kind, found }: Located, { data, model }: Play): Verdict {
   const isUnmapped = found.kind === 'exception' && kind === 'specification';
   const title = isUnmapped ? 'The specification has no such state.' : titles[found.kind];
   const falsehood = 'falsehood' in found ? found.falsehood : undefined;
   const at = falsehood && { at: placeOf(falsehood, found.name) };
   if (found.kind === 'invariant')
-    return { ...violationOf(found.name, falsehood, properties), ...at };
+    return { ...violationOf(found.name, falsehood, data.properties), ...at };
   if (falsehood !== undefined)
     return {
       kind,
@@ -41,21 +40,41 @@ export function verdictOf({ kind, found }: Located, properties: readonly Propert
       words: [code(found.name), ': ', ...contradiction(falsehood, found.name)],
       ...at,
     };
-  // How the settling ended matters to a model's author only.
-  const summary = summaryOf(found).replace(/ \(the system does not become quiescent: \w+\)$/, '');
-  const words: Words = [`${sentence(summary)}.`];
-  if (found.kind === 'condition') return { kind, title, words, details: found.words };
-  if (found.kind !== 'consistency') return { kind, title, words };
-  const stuck = found.history[found.verdict.stuck];
-  if (stuck?.outcome !== 'ok') return { kind, title, words };
-  const [input, output] = [value(showAsked(stuck.input)), value(showValue(stuck.output))];
-  const why = [
-    ` No order of the operations explains that ${stuck.process}'s `,
-    input,
-    ' returns ',
-    output,
-  ];
-  return { kind, title, words: [...words, ...why] };
+  return { kind, title, words: wordsOf(found, model) };
+}
+
+/** A check's message is written for the model's author. Its first sentence is shown, unless it contains data. */
+function readable(message: string): string | undefined {
+  const [first = ''] = message.split(/\n\n|\n(?= )|\.\s/);
+  return /[{}[\]]/.test(first) ? undefined : first.replace(/\s+/g, ' ').replace(/[.:]$/, '');
+}
+
+function wordsOf(found: Finding, { lesson }: Play['model']): Words {
+  switch (found.kind) {
+    case 'property':
+      return [`It says: “${sentence(found.name)}.”`];
+    case 'scenario':
+      return [`${found.message}.`];
+    case 'condition': {
+      const why = readable(found.words);
+      return [`The guarantee “${found.broken}” is broken${why ? `: ${why}` : ''}.`];
+    }
+    case 'settled': {
+      const why = readable(
+        found.message.replace(/(: \w+(Prop|Inv))?( \(the system does not .*)?$/, ''),
+      );
+      return [`After the faults have stopped, ${why ?? 'its state stays wrong'}.`];
+    }
+    case 'consistency': {
+      const stuck = found.history[found.verdict.stuck];
+      if (stuck?.outcome !== 'ok') return ['Their history is not linearizable.'];
+      const why = `no order of the operations explains the result of ${stuck.process}'s `;
+      const operation = value(operationText(stuck.input, lesson));
+      return [`Their history is not linearizable: ${why}`, operation, '.'];
+    }
+    default:
+      return [`${sentence(summaryOf(found))}.`];
+  }
 }
 
 /** The violation of a property of the specification, in the README's words if it has them. */
@@ -76,12 +95,6 @@ export function placeOf({ span, path }: Falsehood, action: string): FalsePlace {
   return { file, line, endLine, ...(within === undefined ? {} : { within }) };
 }
 
-/** The invariants that are false in a state. One that cannot be evaluated there counts as false. */
-export function falseInvariants(spec: Spec, state: State | undefined): readonly string[] {
-  if (state === undefined || orError(() => spec.violatedInvariant(state)) === undefined) return [];
-  return spec.invariants.filter((name) => orError(() => spec.explainInvariant(name, state)));
-}
-
 /** A lamp stays red from the step of its finding on. */
 export function lampsAt(play: Play, index: number, state: State | undefined): readonly Lamp[] {
   const { model, session, findings, data } = play;
@@ -95,12 +108,10 @@ export function lampsAt(play: Play, index: number, state: State | undefined): re
     ({ mapping }) => mapping.module,
   );
   const conditions = [model.object && 'linearizable', model.condition?.name].filter(Boolean);
-  const ofCode = [
-    ...(model.invariants ?? []),
-    ...(model.stepProperties ?? []),
-    ...(model.timed ?? []),
-  ];
-  const invariants = new Set([...session.spec.invariants, ...broken]);
+  const invariants = new Set([
+    ...session.spec.invariants.filter((name) => name !== 'TypeOK'),
+    ...broken,
+  ]);
   return [
     {
       name: 'Steps allowed',
@@ -112,14 +123,12 @@ export function lampsAt(play: Play, index: number, state: State | undefined): re
       words: wordsOfProperty(name, data.properties),
       isBroken: broken.has(name),
     })),
-    {
-      name: 'Checks of the code',
-      words: ['Nothing throws', ...ofCode.map(({ name }) => name)].join('; '),
-      isBroken: has('code'),
-    },
+    ...past
+      .filter(({ kind }) => kind === 'code')
+      .map(({ found }) => ({ name: 'Checks of the code', words: found.name, isBroken: true })),
     {
       name: 'Clients',
-      words: `What clients see is ${conditions.join(' and ') || 'an answer to every call'}.`,
+      words: `Their guarantee: ${conditions.join('; ') || 'an answer to every call'}.`,
       isBroken: has('clients'),
     },
   ];

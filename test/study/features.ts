@@ -6,15 +6,7 @@ import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { dataScript, readDataScript } from '../../study/data-script.ts';
 import type { ProtocolData } from '../../study/player/data.ts';
-import {
-  attributesOf,
-  clickFor,
-  follow,
-  type Site,
-  startFigures,
-  textOf,
-  textsOf,
-} from './open-site.ts';
+import { check, clickFor, follow, type Site, textOf, textsOf } from './open-site.ts';
 
 const packed = (data: unknown) => deflateRawSync(JSON.stringify(data)).toString('base64url');
 
@@ -43,7 +35,6 @@ export function testFeatures(site: Site): void {
   describe('its stage', () => testStage(() => page));
   describe('its links', () => testLinks(() => page));
   describe('its editor', () => testEditor(() => page));
-  describe('its exercises', () => testExercises(site, () => page));
 }
 
 function testLesson(site: Site, page: () => Page): void {
@@ -54,13 +45,13 @@ function testLesson(site: Site, page: () => Page): void {
     await plain.close();
   });
 
-  test('plays its first bug from a button below the first paragraph', async () => {
-    const own = await site.open('two-phase-commit.html');
-    await own.click('[data-watch=bug]');
-    await own.waitForFunction(() =>
-      document.querySelector('figure[data-bug] .count')?.textContent?.startsWith('2/'),
+  test('leaves what is checked to the reference, which a link to a section opens', async () => {
+    await follow(page(), '#s-checks-of-the-model');
+    expect(await textOf(page(), 'main > :not([hidden])')).toMatch(
+      /MCTwoPhaseCommit.cfgholds in all [\d,]+ states/,
     );
-    await own.close();
+    expect(await textOf(page(), '.tabs [aria-current]')).toBe('Reference');
+    await follow(page(), '#view=lesson');
   });
 
   test('reports a picture that throws for the correct code', async () => {
@@ -96,9 +87,7 @@ function testLesson(site: Site, page: () => Page): void {
 
   test('runs a command, and shows a liveness counterexample with its loop', async () => {
     const command = 'figure.command[data-configs*=BrokenUnilateralAbort]';
-    // A figure that starts moves the text below it, and the click would miss.
-    await startFigures(page());
-    await page().click(`${command} button`);
+    await page().$eval(`${command} button`, (button) => (button as HTMLElement).click());
     await page().waitForSelector(`${command} [data-verdict=violation]`);
     expect(await textOf(page(), `${command} .verdict`)).toMatch(/Inv is violated/);
     await follow(page(), '#check=MCTwoPhaseCommitBrokenBlocking.cfg');
@@ -210,13 +199,6 @@ function testLinks(page: () => Page): void {
   });
 }
 
-/** Presses Check, and returns the verdict. */
-async function check(page: Page): Promise<string | undefined> {
-  await page.click('#check');
-  await page.waitForSelector('#results[data-verdict]');
-  return (await attributesOf(page, '#results', 'data-verdict'))[0];
-}
-
 function testEditor(page: () => Page): void {
   test('gives a counterexample that can be stepped through when a guard is deleted', async () => {
     const lines = readFileSync(specification, 'utf8').split('\n');
@@ -297,62 +279,5 @@ TypeOK == n < 3  ConsistentInv == TRUE  ClientOutcomeInv == TRUE  StableProp == 
   test('ignores edits that do not fit the files', async () => {
     await follow(page(), `#edit=${packed([{ file: 'nowhere.ts', from: 0, to: 0, text: '' }])}`);
     expect(await textOf(page(), '#task')).toMatch(/do not fit/);
-  });
-}
-
-function testExercises(site: Site, page: () => Page): void {
-  const solved = async (kind: string) => {
-    await follow(page(), '#view=exercises');
-    return (await page().$$(`.exercise.${kind}.solved`)).length;
-  };
-  const bugOf = async (kind: string) => {
-    const [link = ''] = await attributesOf(page(), `.exercise.${kind} a.button`, 'href');
-    const bug = site
-      .bugsOf('two-phase-commit')
-      .find(({ slug }) => slug === /=([\w-]+)/.exec(link)?.[1]);
-    return { link, bug };
-  };
-
-  test.each(['predict', 'find'])('accept exactly one choice: %s', async (kind) => {
-    expect(await solved(kind)).toBe(0);
-    const [index] = await attributesOf(page(), `.exercise.${kind}`, 'data-exercise');
-    const answers = [];
-    for (const choice of [0, 1, 2]) {
-      await page().click(`[data-exercise="${index}"] [data-choice="${choice}"]`);
-      answers.push(await textOf(page(), `[data-exercise="${index}"] .feedback`));
-    }
-    expect(answers.filter((text) => text === 'Right.')).toHaveLength(1);
-    // The accepted choice belongs to the bug that the question is about.
-    const [question, right] = await Promise.all(
-      ['> p', '.right'].map((part) => textOf(page(), `[data-exercise="${index}"] ${part}`)),
-    );
-    const bug = site
-      .bugsOf('two-phase-commit')
-      .find(({ name, harm }) => question?.includes((kind === 'find' && harm) || name));
-    expect(right).toContain(kind === 'find' ? bug?.code?.functions[0]?.name : bug?.spec?.killedBy);
-    expect(await solved(kind)).toBe(1);
-  });
-
-  test('count a run that shows the bug as a solution, and not its opening', async () => {
-    expect(await solved('break')).toBe(0);
-    const { link, bug } = await bugOf('break');
-    await follow(page(), link);
-    expect(await page().$('#banner .task')).not.toBeNull();
-    await follow(page(), `${link}&path=${packed(bug?.script?.events)}`);
-    expect(await solved('break')).toBe(1);
-  });
-
-  test('count a repair once all checks pass, and keep the progress', async () => {
-    expect(await solved('repair')).toBe(0);
-    const { link } = await bugOf('repair');
-    await follow(page(), link);
-    expect(await check(page())).toBe('violation');
-    await follow(page(), `${link}&edit=${packed([])}`);
-    await page().click('[data-agree]');
-    expect(await check(page())).toBe('ok');
-    await page().waitForSelector('#task .solved');
-    await page().reload();
-    await page().waitForSelector('body[data-shows]');
-    expect(await solved('repair')).toBe(1);
   });
 }

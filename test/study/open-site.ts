@@ -58,7 +58,7 @@ export function siteOf(protocols: readonly string[]) {
       await page.setViewport({ width: 1400, height: 900 });
       await page.setJavaScriptEnabled(hasScripts);
       await page.goto(new URL(address, `${pathToFileURL(folder).href}/`).href);
-      if (hasScripts) await page.waitForSelector('body[data-shows], body:not([data-protocol])');
+      if (hasScripts) await page.waitForSelector('body[data-shows], body:not(:has(.tabs))');
       return page;
     },
   };
@@ -92,9 +92,11 @@ export async function clickFor(page: Page, selector: string): Promise<void> {
   await page.waitForSelector('body[data-shows]');
 }
 
-/** Scrolls to each figure of the lesson, and waits until it is live. */
+/** Scrolls to each figure of the lesson and the reference, and waits until it is live. */
 export async function startFigures(page: Page): Promise<void> {
   for (const figure of await page.$$('figure.run, figure.chart')) {
+    const view = await figure.evaluate((each) => each.closest('article[hidden]')?.id);
+    if (view !== undefined) await follow(page, `#${view.replace('-', '=')}`);
     await figure.scrollIntoView();
     await page.waitForFunction(
       (each) => each.matches('[data-unmatched], [aria-busy=false]'),
@@ -102,4 +104,28 @@ export async function startFigures(page: Page): Promise<void> {
       figure,
     );
   }
+  if (await page.$('#view-lesson[hidden]')) await follow(page, '#view=lesson');
+}
+
+/** What must never be on screen: a wrapped line of TLA+, a value without its middle, a picture that throws, JSON, or a message for a test's author. */
+export const blemishesOf = (page: Page) =>
+  page.evaluate(() => {
+    const shown = (selector: string) =>
+      [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.offsetParent);
+    return [
+      ...shown('.tla .line').filter((line) => line.offsetHeight > 30),
+      ...shown('.widget.error'),
+      ...shown('.value').filter(({ textContent }) => /\S … \S/.test(textContent ?? '')),
+      ...shown('.verdict, .harm, .bugs span').filter(({ textContent }) =>
+        /cannot happen|is not enabled|\[object |\{"|expected '/.test(textContent ?? ''),
+      ),
+    ].map(({ textContent }) => textContent);
+  });
+
+/** Presses Check, and returns the verdict. */
+export async function check(page: Page): Promise<string | undefined> {
+  await page.$eval('#results', (results) => results.removeAttribute('data-verdict'));
+  await page.click('#check');
+  await page.waitForSelector('#results[data-verdict]');
+  return (await attributesOf(page, '#results', 'data-verdict'))[0];
 }

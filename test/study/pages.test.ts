@@ -1,4 +1,6 @@
 /** The parts of the study site that need no browser. */
+
+import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { loadCompiler } from '../../harness/conformance/mutants/patch.ts';
 import { grammarFiles } from '../../harness/files.ts';
@@ -7,7 +9,8 @@ import { loadSpec } from '../../harness/tla/engine.ts';
 import { memoryResolver } from '../../harness/tla/resolver.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
 import { compileModules } from '../../study/collect/compiled-modules.ts';
-import { renderMarkdown } from '../../study/page/markdown.ts';
+import { ideas } from '../../study/page/ideas.ts';
+import { renderMarkdown, renderReadme } from '../../study/page/markdown.ts';
 import { codeMarkup } from '../../study/page/text.ts';
 import { tlaGuide } from '../../study/page/tla-guide.ts';
 import { alignmentOf, type StepFacts } from '../../study/player/alignment.ts';
@@ -45,6 +48,33 @@ describe('a README', () => {
     ['[a](../../.env)', undefined],
   ])('links %s to %s', (text, href) => {
     expect(/href="([^"]*)"/.exec(render(text))?.[1]).toBe(href);
+  });
+
+  test('is a lesson up to the heading Reference, outside a code block', () => {
+    const text = '# Lock\n\n```sh\n# Reference\n```\n\n## Why\n\n# Reference\n\n## Limits\n';
+    const titles = Object.values(renderReadme(text, around)).map(
+      ({ sections }) => sections.at(-1)?.title,
+    );
+    expect(titles).toEqual(['Why', 'Limits']);
+    expect(renderReadme('# Lock\n\n## Why\n', around).reference.body.text).toBe('');
+  });
+
+  test('links a term to its idea once, and not in a heading, a link or code', () => {
+    const text = '# Lock\n\n## Quorum\n\n[quorum](../raft) `quorum` Quorums, a quorum, a cap, CAP';
+    const links = renderReadme(text, around).lesson.body.text.matchAll(/href="(.*?)".*?>(.*?)</g);
+    expect([...links].map(([, href, term]) => `${term} ${href}`)).toEqual([
+      'quorum raft.html',
+      'Quorums quorums.html',
+      'CAP cap.html',
+    ]);
+  });
+
+  test.each(ideas)('has the figure that the page $name borrows', ({ figure }) => {
+    const { lesson } = renderReadme(
+      readFileSync(`specs/${figure.protocol}/README.md`, 'utf8'),
+      around,
+    );
+    expect([...lesson.figures.keys()]).toContain(figure.name);
   });
 
   test('gets a Run button for a command that is split over lines', () => {

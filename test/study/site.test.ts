@@ -2,10 +2,12 @@
 import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { selectedProtocols } from '../selected-protocols.ts';
+import { testBugs, testExercises } from './bugs.ts';
 import { testFeatures } from './features.ts';
 import { testFigures } from './figures.ts';
 import {
   attributesOf,
+  blemishesOf,
   clickFor,
   follow,
   isSkipped,
@@ -18,21 +20,6 @@ import {
 import { testWaysIn } from './ways-in.ts';
 
 const site = siteOf([...new Set([...selectedProtocols, 'two-phase-commit'])]);
-
-/** What must never be on screen: a wrapped line of TLA+, a value without its middle, a picture that throws, or a message for a test's author. */
-const blemishesOf = (page: Page) =>
-  page.evaluate(() => {
-    const shown = (selector: string) =>
-      [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.offsetParent);
-    return [
-      ...shown('.tla .line').filter((line) => line.offsetHeight > 30),
-      ...shown('.widget.error'),
-      ...shown('.value').filter(({ textContent }) => /\S … \S/.test(textContent ?? '')),
-      ...shown('.verdict, .banner ol p:not(.harm)').filter(({ textContent }) =>
-        /cannot happen|is not enabled|\[object /.test(textContent ?? ''),
-      ),
-    ].map(({ textContent }) => textContent);
-  });
 
 describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, (name) => {
   let page: Page;
@@ -84,23 +71,8 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
     }
   });
 
-  test('ends every bug in a named property, or in something that a client saw', async () => {
-    const bugs = site.bugsOf(name);
-    const harmless = bugs.filter(
-      ({ ending }) => (ending?.kind ?? 'specification') === 'specification',
-    );
-    expect(harmless.map((bug) => bug.name)).toEqual([]);
-    for (const { slug, script, spec, ending } of bugs) {
-      await follow(page, `#bug=${slug}&step=9999`);
-      expect(await attributesOf(page, '.banner.bug', 'data-ending')).toEqual([ending?.kind]);
-      // The run that was found at build time shows the same in the page.
-      if (script !== undefined)
-        expect([slug, await page.$('#stage .beside')]).not.toEqual([slug, null]);
-      else if (spec !== undefined)
-        await page.waitForSelector('#search-result[data-verdict=violation]');
-      expect(await blemishesOf(page)).toEqual([]);
-    }
-  });
+  testBugs(site, name, () => page);
+  testExercises(site, name, () => page);
 
   test('opens the same step from a link to a custom run', async () => {
     await follow(page, '#view=explore');
@@ -111,17 +83,17 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
     await again.close();
   });
 
-  test('has exercises, and fits a phone in every view', async () => {
+  test('fits a phone in every view', async () => {
     await page.setViewport({ width: 420, height: 900 });
     const bug = `#bug=${site.bugsOf(name)[0]?.slug}`;
-    for (const hash of ['#view=lesson', '#view=explore', bug, '#view=bugs', '#view=exercises']) {
+    const views = ['lesson', 'explore', 'bugs', 'exercises', 'reference'];
+    for (const hash of [bug, ...views.map((view) => `#view=${view}`)]) {
       await follow(page, hash);
       expect([hash, await page.evaluate(() => document.documentElement.scrollWidth)]).toEqual([
         hash,
         420,
       ]);
     }
-    expect((await page.$$('.exercise')).length).toBeGreaterThanOrEqual(4);
   });
 
   test('logs no error, and loads nothing external', () => {

@@ -2,6 +2,7 @@
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { ideas } from '../../study/page/ideas.ts';
 import { lockstep } from '../cli/command.ts';
 import { attributesOf, follow, type Site, startFigures, textOf, textsOf } from './open-site.ts';
 
@@ -12,7 +13,6 @@ export function testWaysIn(site: Site): void {
     const page = await site.open('index.html');
     const links = await attributesOf(page, '.chapter .cards a', 'href');
     expect([...links].sort()).toEqual(site.protocols.map((name) => `${name}.html`).sort());
-    expect(await page.$$('.chapter .guarantee')).toHaveLength(links.length);
     await page.setViewport({ width: 420, height: 900 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(420);
     await page.goto(new URL(links[0] ?? '', page.url()).href);
@@ -21,13 +21,30 @@ export function testWaysIn(site: Site): void {
   });
 
   test.for([
+    ['index', 'two-phase-commit'],
+    ...ideas.map(({ name, figure }) => [name, figure.protocol]),
+  ])(
+    'has a live figure on the page %s, which leads to %s',
+    async ([name, protocol = ''], context) => {
+      if (!has(protocol)) context.skip();
+      const page = await site.open(`${name}.html`);
+      await page.waitForSelector('figure.run[data-unmatched="[]"]');
+      expect(await page.$eval('figcaption a', ({ href }) => href)).toContain(`/${protocol}.html#`);
+      expect(site.takeErrors()).toEqual([]);
+      await page.close();
+    },
+  );
+
+  test.for([
+    ['linearizable', 'linearizability'],
+    ['CAP', 'cap'],
     ['DNS', 'dns-resolution'],
     ['backoff', 'retry-budget'],
     ['sharding', 'range-partitioning'],
     ['10.1', 'raft'],
     ['DecideCommit', 'two-phase-commit'],
   ])('finds its page for %s', async ([query = '', name = ''], context) => {
-    if (!has(name)) context.skip();
+    if (!has(name) && !ideas.some((idea) => idea.name === name)) context.skip();
     const page = await site.open('tla.html');
     await page.type('#search', query);
     await page.waitForSelector(`#found[data-query="${query}"]`);

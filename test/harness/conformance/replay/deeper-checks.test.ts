@@ -25,7 +25,7 @@ import type { Spec } from '../../../../harness/tla/spec.ts';
 import { otherConfig } from '../../../../harness/tla/variants.ts';
 import type { Protocol } from '../../../../impl/protocol.ts';
 import { parseRun, textOfRun } from '../../../../scripts/replay/failure-file.ts';
-import { shownByHint, shownBySearch } from '../../../../study/collect/failing-runs.ts';
+import { failingHistory } from '../../../../study/collect/failing-runs.ts';
 import { type Client, type Planted, type Server, server, tally } from '../tally.ts';
 import { clients, tallyModel } from '../tally-model.ts';
 import { tallyConfig, tallySpec, tallyText } from '../tally-spec.ts';
@@ -234,10 +234,9 @@ describe('settings', () => {
   });
 
   it('are kept with the failing run of the study site', () => {
-    const shown = shownBySearch(withSettings(forgetful), () => spec);
-    expect(shown?.script.setting).toHaveProperty('count');
-    expect(shownByHint(withSettings(forgetful), shown?.by, () => spec)).toEqual(shown);
-    expect(shownByHint(withSettings(forgetful), 1, () => spec)).toBeUndefined();
+    const model = withSettings(forgetful);
+    expect(failingHistory(model, undefined, spec)?.setting).toHaveProperty('count');
+    expect(failingHistory(model, 1, spec)).toBeUndefined();
   });
 
   it('give their constants to every mapping, and refuse an unknown one', () => {

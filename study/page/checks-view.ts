@@ -1,0 +1,55 @@
+/** "What is checked", the part of a protocol's reference that is generated from its model. */
+import type { Model, ModelConfig } from '../../harness/conformance/model.ts';
+import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { sentence } from '../player/words.ts';
+import { plural } from './text.ts';
+
+export function checksView(model: Model, word: string): Markup {
+  const { configs, scenarios = [], invariants = [], stepProperties = [], timed = [] } = model;
+  const named = (title: string, all: readonly { readonly name: string }[]) =>
+    all.length > 0 &&
+    markup`<h3>${title}</h3><ul>${[...new Set(all.map(({ name }) => name))].map((name) => markup`<li>${sentence(name)}</li>`)}</ul>`;
+  return markup`<p><code>npx lockstep verify ${word}</code> runs these checks. The larger configurations need <code>--thorough</code>.</p>${tableView(['check', 'what it covers'], methodsOf(model))}
+${named('Requirements on the code', [...invariants, ...stepProperties, ...timed])}${named('Requirements under load', model.soak?.checks ?? [])}${named('Scenarios', scenarios)}
+<h3>Configurations</h3><p>Choose one to run the model checker here.</p>${tableView(['configuration', 'expected result'], configs.map(configRow))}`;
+}
+
+type Row = readonly [Markup | string, Markup | string | false | undefined];
+
+function methodsOf(model: Model): readonly Row[] {
+  const { configs, replay, refineAlso = [], mappings = [], object, condition, mutants } = model;
+  const modules = new Set([model, ...mappings].map(({ mapping }) => mapping.module));
+  const clients = [object && 'linearizability', condition?.name].filter(Boolean).join('; ');
+  return [
+    ['Model checking', `The specification, in ${plural(configs.length, 'configuration')}.`],
+    [
+      'Random runs',
+      `${plural(replay.histories, 'run')} of the code${replay.settings ? ', and further ones with drawn options' : ''}. Each step is compared with ${[...modules].join(', ')}.`,
+    ],
+    ['Faults in those runs', `${sentence(replay.faults.join(', ') || 'none')}.`],
+    ['What clients see', clients && `${sentence(clients)}.`],
+    ['Refinement', `Every run of the code in ${plural(1 + refineAlso.length, 'small scope')}.`],
+    ['Soak', model.soak && 'Long runs on a clock, under load and faults.'],
+    [
+      'Mutants',
+      mutants.length > 0 &&
+        markup`<a href="#view=bugs">${plural(mutants.length, 'planted bug')}</a> that the checks must catch.`,
+    ],
+  ];
+}
+
+function configRow({ file, expect }: ModelConfig): Row {
+  return [
+    markup`<a href="#check=${encodeURIComponent(file)}">${file}</a>`,
+    'violation' in expect
+      ? markup`violates <code>${expect.violation}</code>`
+      : `holds${expect.distinct ? ` in all ${plural(expect.distinct, 'state')}` : ''}`,
+  ];
+}
+
+/** Leaves out the rows without a second cell. */
+function tableView(heads: readonly string[], rows: readonly Row[]): Markup {
+  return markup`<div class="table" tabindex="0"><table><thead><tr>${heads.map((head) => markup`<th>${head}</th>`)}</tr></thead><tbody>${rows.map(
+    ([name, text]) => text && markup`<tr><td>${name}</td><td>${text}</td></tr>`,
+  )}</tbody></table></div>`;
+}

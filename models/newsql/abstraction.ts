@@ -45,7 +45,7 @@ function only<Kind extends Note['note']>(notes: readonly Note[], kind: Kind): No
 }
 
 /** Each committed entry once, as the replica that first applied it saw it. */
-export function logOf(notes: readonly Note[]): readonly NoteOf<'entry'>[] {
+function logOf(notes: readonly Note[]): readonly NoteOf<'entry'>[] {
   const all = only(notes, 'entry').sort(
     (one, other) => one.index - other.index || one.at - other.at,
   );

@@ -1,5 +1,12 @@
 /** A cluster under test: its options, the keys of its workload, and how to read its nodes. */
-import { type NodeId, nodeNames, type Protocol, type World } from 'lockstep/model';
+import {
+  type NodeId,
+  nodeNames,
+  type Protocol,
+  setupOf,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import type { Leader } from '../../impl/newsql/leader.ts';
 import { type NewSqlOptions, newsql, type Replicate } from '../../impl/newsql/newsql.ts';
 import type { Shard } from '../../impl/newsql/options.ts';
@@ -47,16 +54,7 @@ export const replayed: Layout = {
   },
 };
 
-const layouts = new WeakMap<Protocol, Layout>();
-
-export function registered(protocol: Protocol, layout: Layout): Protocol {
-  layouts.set(protocol, layout);
-  return protocol;
-}
-
-export function layoutOf({ protocol }: Pick<World, 'protocol'>): Layout {
-  return layouts.get(protocol) ?? replayed;
-}
+export const layoutOf = setupOf<Layout>;
 
 /** The protocol with the history variables that the mapping reads. */
 export function observed(layout: Layout, replicate: Replicate = quiescingRaft): Protocol {
@@ -66,7 +64,7 @@ export function observed(layout: Layout, replicate: Replicate = quiescingRaft): 
   const client = observedClient(protocol.program(protocol.clients[0] as NodeId));
   const program = (node: NodeId) =>
     protocol.clients.includes(node) ? client : protocol.program(node);
-  return registered({ ...protocol, program }, layout);
+  return withSetup({ ...protocol, program }, layout);
 }
 
 /** A server of a shard, on Raft or on the ideal log of refinement. */

@@ -1,14 +1,15 @@
 /** A Spanner-style store: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
+
+import { defineModel, nodeNames, usualFaults, withSetup } from 'lockstep/model';
 import { newsql } from '../../impl/newsql/newsql.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { settled, strictlySerializable } from './condition.ts';
-import { isServer, type Layout, observed, registered, replayed, shardsOf } from './layout.ts';
+import { isServer, type Layout, observed, replayed, shardsOf } from './layout.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariantsOf, isClient, stepProperties } from './properties.ts';
-import { restTicks } from './quiescence.ts';
 import { recorded } from './recorded.ts';
 import { furtherScopes, twoShards } from './refinement.ts';
 import { scenarios } from './scenarios.ts';
@@ -23,7 +24,7 @@ function realCluster(replicas?: number) {
   const shards = shardsOf(['y'], [replicas ?? 3, replicas ?? 3]);
   const clock = { timeServers: nodeNames('t', 1), pollTicks: 100 };
   const layout: Layout = { ...replayed, options: { ...replayed.options, shards, clock } };
-  return registered(newsql({ shards, clients, clock, raft: { heartbeatTicks: 5 } }), layout);
+  return withSetup(newsql({ shards, clients, clock, raft: { heartbeatTicks: 5 } }), layout);
 }
 
 export const model = defineModel({
@@ -44,11 +45,19 @@ export const model = defineModel({
     { file: 'MCNewSqlDebugInDoubt.cfg', expect: { violation: 'DebugInDoubt' } },
     { file: 'MCNewSqlDebugReadPassesWriter.cfg', expect: { violation: 'DebugReadPassesWriter' } },
     { file: 'MCNewSqlBrokenSkew.cfg', expect: { violation: 'RefinesStrictSerializability' } },
+    ...brokenConfigs({
+      'MCNewSqlBrokenOldSnapshot.cfg': 'SnapshotFreshInv',
+      'MCNewSqlBrokenBelowPrepare.cfg': 'SnapshotAtomicInv',
+      'MCNewSqlBrokenNoRecovery.cfg': 'SerializableInv',
+      'MCNewSqlBrokenNoTimeout.cfg': 'EveryTransactionEndsProp',
+    }),
   ],
   mapping,
-  invariants: invariantsOf(replayed),
-  stepProperties,
-  timed: timedOf(replayed, restTicks),
+  checks: (layout: Layout) => ({
+    invariants: invariantsOf(layout),
+    stepProperties,
+    timed: timedOf(layout),
+  }),
   soak,
   messageChecks,
   fairness: { retransmits: true },

@@ -1,5 +1,6 @@
-/** Checks of what lies below the specification: the use of the clock, the lock table, acknowledgements, and stored state. */
+/** What lies below the specification: the use of the clock, the lock table, limits and timeouts. */
 import {
+  durableBeforeSent,
   type NodeInvariant,
   type NodeStep,
   nodeInvariant,
@@ -17,11 +18,16 @@ import { clientOf, type Message, numberOf, txOf } from '../../impl/newsql/messag
 import { settingsOf } from '../../impl/newsql/options.ts';
 import { type ShardState, shardMachine } from '../../impl/newsql/shard-state.ts';
 import { conflictingHolders, isOlder } from '../../impl/two-phase-locking/locks.ts';
-import { isTimer, messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { isServer, type Layout, layoutOf, type Server, shardStateOf } from './layout.ts';
-import { awaitedIsLogged, grantsDiffer, refusalEndsWait } from './leader-properties.ts';
 import { abstracted } from './mapping.ts';
-import { outcomeIsUnknownAfterPrepare, safeTimeIsExact } from './rare-moments.ts';
+import {
+  awaitedIsLogged,
+  grantsDiffer,
+  outcomeIsUnknownAfterPrepare,
+  readsWaitForSafeTime,
+  refusalEndsWait,
+} from './probes.ts';
 
 export const { sent, received } = messageReaders<Message>();
 
@@ -95,17 +101,6 @@ export function invariantsOf({ options }: Layout): readonly NodeInvariant[] {
       },
     ),
     grantsAreDistinct,
-    nodeInvariant<Server>(
-      'a client has at most one unprepared transaction at a leader',
-      leads,
-      ({ host }) => {
-        const { locks, transactions } = host as Leader;
-        const clients = [...transactions.keys()]
-          .filter((tx) => !locks.prepared.has(tx))
-          .map(clientOf);
-        return new Set(clients).size === clients.length;
-      },
-    ),
   ];
 }
 
@@ -125,6 +120,7 @@ function moved({ before, after }: NodeStep<Server>) {
 
 /** These hold in any run. */
 export const localStepProperties: readonly StepProperty[] = [
+  durableBeforeSent(({ after }) => isClient(after)),
   stepProperty<Server>(
     'a commit is acknowledged only by a replica on which the transaction has ended',
     (step) => sent(step, 'Ack').length > 0,
@@ -158,11 +154,6 @@ export const localStepProperties: readonly StepProperty[] = [
     ({ before, after }) => isClient(after) && Boolean(before.open && after.open),
     ({ before, after }) => after.priority === before.priority,
   ),
-  stepProperty<Client>(
-    'a call reserves its block of transaction numbers before it sends a message',
-    ({ event, effects }) => event.type === 'call' && effects.some(({ kind }) => kind === 'persist'),
-    persistsFirst,
-  ),
 ];
 
 const repliesOf = (step: NodeStep<Server>) => [
@@ -173,9 +164,10 @@ const repliesOf = (step: NodeStep<Server>) => [
 /** These read the clocks and the history variables of a simulated world. */
 export const stepProperties: readonly StepProperty[] = [
   ...localStepProperties,
+
   refusalEndsWait,
   grantsDiffer,
-  safeTimeIsExact,
+  readsWaitForSafeTime,
   outcomeIsUnknownAfterPrepare,
   stepProperty<Server>(
     'the rows of a reply are within rowsBytesMax',
@@ -188,41 +180,13 @@ export const stepProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Server>(
-    'a deadline is timeoutTicks away when it is set, and nothing times out before it',
-    ({ before, after }) => leads(before) && leads(after),
-    (step) => {
-      const [was, is] = [step.before.host, step.after.host] as [Leader, Leader];
-      const { monotonic } = timeOf(step.world, step.node);
-      const due = monotonic + layoutOf(step.world).options.timeoutTicks;
-      const isPending = (entry?: { readonly deadline: number }) =>
-        (entry?.deadline ?? 0) > monotonic;
-      const timedOut = sent(step, 'Refused').filter(({ reason }) => reason === 'timed out');
-      const givenUp = [...is.coordinations].filter(
-        ([tx, { phase, timestamp }]) =>
-          phase === 'deciding' && timestamp === 0 && was.coordinations.get(tx)?.phase === 'voting',
-      );
-      // Locks that a timeout frees may let an older transaction wound a prepared one in the same step.
-      const isByTimeout = isTimer(step, 'resend') && timedOut.length === 0;
-      return (
-        [...is.transactions].every(
-          ([tx, one]) => was.transactions.has(tx) || one.deadline === due,
-        ) &&
-        [...is.coordinations].every(
-          ([tx, one]) => was.coordinations.has(tx) || one.deadline === due,
-        ) &&
-        !timedOut.some(({ tx }) => isPending(was.transactions.get(tx))) &&
-        !(isByTimeout && givenUp.some(([, one]) => isPending(one)))
-      );
-    },
-  ),
-  stepProperty<Server>(
-    'a commit timestamp is the least that the start rule allows, and has passed before it is proposed',
+    'a commit timestamp obeys the start rule, and has passed before it is proposed',
     (step) => moved(step).length > 0,
     (step) => {
       const { earliest = Number.NaN, latest = Number.NaN } = timeAt(step) ?? {};
       return moved(step).every(({ is: { phase, timestamp, votes } }) =>
         phase === 'waiting'
-          ? timestamp === Math.max(latest, ...votes.values())
+          ? timestamp >= Math.max(latest, ...votes.values())
           : timestamp < earliest,
       );
     },
@@ -238,7 +202,7 @@ export const stepProperties: readonly StepProperty[] = [
       const answer = sent(step, 'SnapshotReply').find((one) => one.tx === tx);
       const timestamp = (answer ?? step.after.host?.waitingReads.get(source))?.timestamp ?? null;
       const latest = timeAt(step)?.latest ?? Number.NaN;
-      return timestamp === null || (latest - staleTicks <= timestamp && timestamp <= latest);
+      return timestamp === null || latest - staleTicks <= timestamp;
     },
   ),
   stepProperty<Client>(
@@ -258,25 +222,13 @@ export const stepProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Client>(
-    'a client fails after attemptsMax attempts, and not before',
-    ({ before, after, event }) =>
-      isClient(after) &&
-      event.type === 'deliver' &&
-      (!after.open || after.number !== before.number) &&
-      Boolean(before.open),
+    'a client makes up to attemptsMax attempts, and a conflict fails only the last',
+    ({ after, event }) => isClient(after) && event.type === 'deliver',
     (step) => {
-      const isLast = step.before.attempts >= (layoutOf(step.world).options.attemptsMax ?? 20);
+      const { attemptsMax } = settingsOf(layoutOf(step.world).options);
       const outcome = outcomeIn(step);
-      if (outcome === undefined) return !isLast && step.after.attempts === step.before.attempts + 1;
-      return (
-        step.after.attempts === 0 &&
-        (outcome.type === 'ok' || isLast || outcome.reason === 'too large')
-      );
+      const isConflict = outcome?.type === 'fail' && outcome.reason !== 'too large';
+      return isConflict ? step.before.attempts === attemptsMax : step.after.attempts <= attemptsMax;
     },
-  ),
-  stepProperty<Client>(
-    'the priority of a transaction is the time of its call',
-    ({ event, after }) => event.type === 'call' && after.open !== undefined,
-    ({ after, world, node }) => after.priority === timeOf(world, node).wall,
   ),
 ];

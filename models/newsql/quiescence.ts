@@ -12,7 +12,7 @@ import { electionTicks, lastIndex, resetElectionTimer } from '../../impl/raft/se
 import { withoutEffects } from '../lib/rewritten-effects.ts';
 
 /** No group is quiescent before this time. After it, a synchronized leader stops polling the time servers. */
-export const restTicks = 150;
+const restTicks = 150;
 
 /** Longer than an election timeout, so that a leader that crashes during a transaction is replaced as usual. */
 const activeTicks = 50;

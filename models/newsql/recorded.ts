@@ -6,4 +6,22 @@ export const recorded = {
     "MCNewSqlIncrements.cfg": [321, 1397, 12],
     "MCNewSqlTwoWriters.cfg": [1782, 7739, 12],
   },
+  costs: {
+    "messagesPerOperation": 70.2,
+    "messagesPerOperationWithFault": 54.2,
+    "bytesPerOperation": 8790,
+    "bytesPerOperationWithFault": 7340,
+    "messagesPerTickInOutage": 0.8,
+    "messagesPerTickAtRest": 0.95,
+  },
+  mutants: {
+    "no commit wait": 1,
+    "the commit timestamp ignores now().latest": 1,
+    "a read does not close its timestamp": 1,
+    "a snapshot read ignores prepared transactions": 1,
+    "reads take no locks": 1,
+    "a new leader accepts reads under its predecessor's locks": 3,
+    "a client executes a transaction again when its commit is not answered": 3,
+    "a coordinator forgets a commit at once": 19,
+  },
 };

@@ -2,14 +2,15 @@
  * The scopes of exhaustive refinement, against specs/newsql/MCNewSqlRefine.tla. Each has one or two transactions. Messages are
  * lost, duplicated and reordered, callers give up, and leaders time out.
  */
-import { callsOf, type Event, giveUp, isFree, timeOf, type World } from 'lockstep/model';
+import { callsOf, type Event, giveUp, isFree, timeOf, type World, withSetup } from 'lockstep/model';
 import type { Client } from '../../impl/newsql/client.ts';
 import { commitWaitTimer } from '../../impl/newsql/coordinator.ts';
 import type { Replicate } from '../../impl/newsql/newsql.ts';
 import { fire, withManualTimers } from '../lib/manual-timers.ts';
+import { read, write } from '../lib/transactions/moves.ts';
 import { idealLog } from './ideal-log.ts';
-import { type Layout, leadersIn, observed, registered, replayed, shardsOf } from './layout.ts';
-import { read, transaction, write } from './workload.ts';
+import { type Layout, leadersIn, observed, replayed, shardsOf } from './layout.ts';
+import { transaction } from './workload.ts';
 
 type Call = ReturnType<typeof transaction>;
 
@@ -64,7 +65,7 @@ function scope(config: string, calls: readonly Call[]) {
       ...timeouts(world),
     ];
   };
-  const protocol = registered(withManualTimers(observed(layout, boundedLog)), layout);
+  const protocol = withSetup(withManualTimers(observed(layout, boundedLog)), layout);
   const options = { network: 'set' } as const;
   return { config, protocol, workload, options, faults: [], crashesMax: 0, worldsMax: 20_000 };
 }

@@ -1,9 +1,6 @@
 /** The clusters that random histories draw. A shard with one replica needs few events for an entry, so it gets to more commits. */
 import { defineSettings, type FastCheck, nodeNames, similarNames } from 'lockstep/model';
 import { type Layout, observed, replayed, shardsOf } from './layout.ts';
-import { invariantsOf } from './properties.ts';
-import { restTicks } from './quiescence.ts';
-import { timedOf } from './timed.ts';
 
 export const drawLimits = (fc: FastCheck) => ({
   keys: similarNames(fc, 4),
@@ -70,8 +67,6 @@ export const settings = defineSettings({
     const layout = layoutFor(drawn);
     return {
       protocol: observed(layout),
-      invariants: invariantsOf(layout),
-      timed: timedOf(layout, restTicks),
       survives: survivedBy(layout),
       constants: {
         Split: new Set(splitsOf(drawn.replicas.length).map((position) => position + 1)),

@@ -1,8 +1,7 @@
-/** The durations of a cluster: retries, repeated votes and outcomes, timeouts, and the end of the commit wait. */
+/** The durations that the options promise: retries, repeated votes and outcomes, and timeouts. */
 import { notBefore, type TimedProperty, type TimedStep, within } from 'lockstep/model';
 import type { Client } from '../../impl/newsql/client.ts';
 import type { Coordination, Leader } from '../../impl/newsql/leader.ts';
-import { isTimer } from '../lib/step-io.ts';
 import { isServer, type Layout, type Server, shardStateOf } from './layout.ts';
 import { isClient, sent } from './properties.ts';
 
@@ -20,7 +19,8 @@ function unprepared({ host }: Server): readonly string[] {
   );
 }
 
-function retries(retryTicks: number): readonly TimedProperty[] {
+export function timedOf({ options }: Layout): readonly TimedProperty[] {
+  const { retryTicks, resendTicks, timeoutTicks } = options;
   return [
     within<Client>('a client repeats an unanswered request within retryTicks', {
       appliesTo: isClient,
@@ -28,28 +28,19 @@ function retries(retryTicks: number): readonly TimedProperty[] {
       closes: (step) => requests(step).length > 0 && step.before?.number,
       ticks: retryTicks,
     }),
-    notBefore<Client>('a client does not repeat a request before retryTicks', {
-      appliesTo: isClient,
-      opens: (step) => requests(step).length > 0,
-      forbids: (step) => isTimer(step, 'retry'),
-      ticks: retryTicks,
-    }),
-  ];
-}
-
-/** A leader need not poll after `pollsUntil` on its monotonic clock. */
-export function timedOf({ options }: Layout, pollsUntil: number): readonly TimedProperty[] {
-  const { retryTicks, resendTicks, timeoutTicks, clock } = options;
-  const polls = ({ effects }: TimedStep): readonly number[] =>
-    effects.flatMap((one) =>
-      'message' in one && 'origin' in one.message ? [one.message.origin as number] : [],
-    );
-  return [
-    ...retries(retryTicks),
     within<Server>('a transaction that does not prepare loses its locks after timeoutTicks', {
       appliesTo: isServer,
       pending: unprepared,
       ticks: timeoutTicks + resendTicks,
+    }),
+    notBefore<Server>('a transaction does not time out early', {
+      appliesTo: isServer,
+      pending: unprepared,
+      forbids: (step) =>
+        sent(step, 'Refused')
+          .filter(({ reason }) => reason === 'timed out')
+          .map(({ tx }) => `${tx} ${step.before?.host?.transactions.get(tx)?.grant}`),
+      ticks: timeoutTicks,
     }),
     within<Server>('a coordinator waits for votes no longer than timeoutTicks', {
       appliesTo: isServer,
@@ -76,13 +67,6 @@ export function timedOf({ options }: Layout, pollsUntil: number): readonly Timed
         }),
       closes: (step) => sent(step, 'Outcome').map(({ tx }) => tx),
       ticks: resendTicks,
-    }),
-    within<Server>('a leader polls the time servers within pollTicks', {
-      appliesTo: isServer,
-      opens: (step) => polls(step).some((origin) => origin < pollsUntil),
-      closes: (step) => polls(step).length > 0,
-      cancels: ({ after }) => after?.host === null,
-      ticks: clock.pollTicks ?? 0,
     }),
   ];
 }

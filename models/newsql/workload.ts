@@ -1,4 +1,5 @@
 /** Transactions of every shape on few keys, and the faults that are aimed at a commit: its leader crashes or hands over. */
+
 import {
   callsOf,
   crash,
@@ -11,12 +12,8 @@ import {
 } from 'lockstep/model';
 import type { Access } from '../../impl/lib/transactions/message.ts';
 import type { Operation } from '../../impl/newsql/newsql.ts';
+import { read, scan } from '../lib/transactions/moves.ts';
 import { type Layout, type Leading, layoutOf, leadersIn } from './layout.ts';
-
-export const read = (key: string): Access => ({ type: 'read', key });
-export const scan = (from: string, to: string): Access => ({ type: 'scan', from, to });
-export const write = (key: string, value: string): Access => ({ type: 'write', key, value });
-export const append = (key: string, value: string): Access => ({ type: 'append', key, value });
 
 export const everything = scan('', '~');
 

@@ -33,23 +33,15 @@ export const wholeTrips: Condition = {
     const { history } = world;
     const readings = [...history.flatMap(readingIn), ...books(world)];
     const problem =
-      first(readings, (reading) => miscounted(world, reading)) ??
-      first(readings, (reading) => contradictsTrips(history, reading)) ??
-      first(readings, (reading) => takenBack(readings, reading)) ??
-      first(history, (entry) => refusedTooSoon(world, entry));
+      readings.map((reading) => miscounted(world, reading)).find(Boolean) ??
+      readings.map((reading) => contradictsTrips(history, reading)).find(Boolean) ??
+      readings.map((reading) => takenBack(readings, reading)).find(Boolean) ??
+      history.map((entry) => refusedTooSoon(world, entry)).find(Boolean);
     if (problem === undefined) return { verdict: 'ok' };
     const [broken, words] = problem;
     return { verdict: 'violation', broken, words };
   },
 };
-
-function first<T>(all: readonly T[], problemOf: (one: T) => Problem): Problem {
-  for (const one of all) {
-    const problem = problemOf(one);
-    if (problem !== undefined) return problem;
-  }
-  return undefined;
-}
 
 function readingIn(entry: RecordedOperation): readonly Reading[] {
   const { invoke: from, return: until, outcome } = entry;

@@ -1,15 +1,16 @@
 /** Sagas: what is checked, the expected results, and how much must happen to count as evidence. */
+
 import { defineModel, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { settled, wholeTrips } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timedOf } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
-  documentedTicks,
   refined,
   refinedPayments,
   refinedReverse,
@@ -17,8 +18,8 @@ import {
   refinedTwo,
   replayed,
   running,
+  settings,
 } from './scopes.ts';
-import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, contending, once } from './workload.ts';
 
@@ -47,11 +48,14 @@ export const model = defineModel({
     'MCSagaLarge.cfg',
     { file: 'MCSagaDebugLateCommand.cfg', expect: { violation: 'DebugLateCommand', states: 4 } },
     { file: 'MCSagaDebugHalfATrip.cfg', expect: { violation: 'DebugHalfATrip', states: 5 } },
+    ...brokenConfigs({
+      'MCSagaBrokenEarlyIssue.cfg': 'RetriableAfterPivotInv',
+      'MCSagaBrokenUnasked.cfg': 'CompensationOnlyAfterPossibleExecInv',
+      'MCSagaBrokenNoTimeout.cfg': 'EverySagaEndsProp',
+    }),
   ],
   mapping,
-  invariants,
-  stepProperties,
-  timed: timedOf(documentedTicks),
+  checks,
   soak,
   messageChecks: {},
   fairness: { retransmits: true },

@@ -6,4 +6,21 @@ export const recorded = {
     "MCSagaReverse.cfg": [1899, 3615, 20],
     "MCSagaLarge.cfg": [16929, 56005, 29],
   },
+  costs: {
+    "messagesPerOperation": 10.8,
+    "messagesPerOperationWithFault": 10.1,
+    "bytesPerOperation": 828,
+    "bytesPerOperationWithFault": 763,
+    "messagesPerTickInOutage": 0.34,
+  },
+  mutants: {
+    "a compensation before its command leaves no tombstone": 2,
+    "a timeout is taken for a failure": 1,
+    "the pivot can time out": 1,
+    "compensations run in forward order": 2,
+    "there is no semantic lock": 1,
+    "a step is refused for an item that is only held": 1,
+    "a participant is not idempotent": 1,
+    "a pivot waits for younger sagas too": 2,
+  },
 };

@@ -1,8 +1,9 @@
 /** The clusters in which trips are booked: what companies stock, and what a trip may consist of. */
-import type { Protocol, World } from 'lockstep/model';
+
+import type { Protocol } from 'lockstep/model';
+import { defineSettings, type FastCheck, setupOf, similarNames, withSetup } from 'lockstep/model';
 import type { CompensationOrder, Ticks, Trip, Wanted } from '../../impl/saga/message.ts';
 import { saga } from '../../impl/saga/saga.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
 
 export interface Cluster {
   /** The specification's names of the items that are in stock. */
@@ -59,30 +60,18 @@ export function stockOf(name: string, cluster: Cluster): number {
 export const tripOf = (names: readonly string[], cluster?: Cluster): Trip =>
   names.map((name) => stepFor(name, cluster));
 
-const clusters = new WeakMap<Protocol, Cluster>();
-
-export function protocolFor(cluster: Cluster, services: readonly string[] = retriable): Protocol {
-  const { clients, sagasMax, compensation } = cluster;
+function protocolFor(cluster: Cluster, services: readonly string[] = retriable): Protocol {
+  const { clients, sagasMax, compensation, ticks } = cluster;
   const companies = new Map<string, ReadonlyMap<string, number>>();
   for (const name of [...cluster.items, ...services]) {
     const { company, item } = stepFor(name, cluster);
     companies.set(company, new Map(companies.get(company)).set(item, stockOf(name, cluster)));
   }
-  const protocol = saga({
-    ...withoutDefaults({ compensation }, { compensation: 'parallel' }),
-    ticks: withoutDefaults(cluster.ticks, documentedTicks),
-    agency: 'agency',
-    companies,
-    clients,
-    sagasMax,
-  });
-  clusters.set(protocol, cluster);
-  return protocol;
+  const options = { agency: 'agency', companies, clients, sagasMax, compensation, ticks };
+  return withSetup(saga(options), cluster);
 }
 
-export function clusterOf({ protocol }: World): Cluster {
-  return clusters.get(protocol) ?? fixed;
-}
+export const clusterOf = setupOf<Cluster>;
 
 export const replayed = protocolFor(fixed);
 
@@ -107,3 +96,23 @@ export const refinedReverse = protocolFor({ ...alone, items: ['flight', 'room', 
 export const refinedPayments = protocolFor({ ...together, items: ['gold'] }, []);
 /** Two trips, and one seat. */
 export const refinedTwo = protocolFor(together, []);
+
+export const drawTicks = (fc: FastCheck) =>
+  fc.constantFrom(documentedTicks, { retry: 12, timeout: 31 });
+
+export const settings = defineSettings({
+  draw: (fc) =>
+    fc.record({
+      sagasMax: fc.constantFrom(3, 2, 1, 100),
+      stock: fc.constantFrom(1, 1, 2),
+      unit: fc.constantFrom(1, 3),
+      compensation: fc.constantFrom('reverse', 'parallel', 'reverse'),
+      ticks: drawTicks(fc),
+      names: fc.oneof(similarNames(fc, 2), fc.constant(['__proto__', ''])),
+    }),
+  scope: (setting) => ({
+    protocol: protocolFor({ ...fixed, ...setting }),
+    constants: { Stock: setting.stock, Reverse: setting.compensation === 'reverse' },
+  }),
+  histories: 72,
+});

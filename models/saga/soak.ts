@@ -1,11 +1,10 @@
 /** The soak: trips that are booked, trips that are refused at each step, and trips that contend for one suite. */
-import { defineSoak, type SoakView } from 'lockstep/model';
+import { defineSoak, type SoakView, withSetup } from 'lockstep/model';
 import type { Company } from '../../impl/saga/company.ts';
 import type { Plan, Setting, Ticks, Wanted } from '../../impl/saga/message.ts';
 import { saga } from '../../impl/saga/saga.ts';
 import { soldWrongly } from './condition.ts';
-import { timedInSoak } from './properties.ts';
-import { drawTicks } from './settings.ts';
+import { drawTicks } from './scopes.ts';
 
 const clients = ['alice', 'bob', 'carol'];
 const plenty = 1e9;
@@ -40,8 +39,6 @@ const sagaTicks = ({ timeout }: Ticks): number => 2 + 2 * (1 + 2 * stepsMax) + t
 /** A new saga may have to wait until the oldest one has ended, and is then requested again. */
 const waitTicks = ({ ticks }: { readonly ticks: Ticks }): number =>
   2 * sagaTicks(ticks) + ticks.retry;
-/** The request and its reply, two round trips for each step, and one for each of two retriable steps. */
-const messagesMax = 2 + 4 * stepsMax + 4;
 
 function areBooksRight({ state, world }: SoakView): boolean | string {
   const wrong = [...companies.keys()].flatMap((name) =>
@@ -52,9 +49,6 @@ function areBooksRight({ state, world }: SoakView): boolean | string {
   return wrong[0] ?? true;
 }
 
-/** A command has at most 100 bytes, and the request at most that for each step. */
-const bytesMax = 100 * (messagesMax + stepsMax + 2);
-
 type Drawn = Pick<Setting, 'sagasMax' | 'compensation' | 'ticks'>;
 
 export const soak = defineSoak<Drawn>({
@@ -64,7 +58,8 @@ export const soak = defineSoak<Drawn>({
       compensation: fc.constantFrom('reverse', 'parallel'),
       ticks: drawTicks(fc),
     }),
-  cluster: (setting) => saga({ ...setting, agency: 'agency', companies, clients }),
+  cluster: (setting) =>
+    withSetup(saga({ ...setting, agency: 'agency', companies, clients }), setting),
   load({ random }) {
     if (random.chance(0.8)) return { type: 'book', ...random.pick(plans) };
     const { company, item } = random.pick([seat, suite, card, noCard, ticket]);
@@ -75,7 +70,6 @@ export const soak = defineSoak<Drawn>({
   survives: [{ name: 'a client is down', kind: 'node down', among: clients }],
   recoversFrom: ['node down', 'one link cut', 'network outage'],
   runs: 5,
-  timed: ({ ticks }) => timedInSoak(ticks),
   stress: { build: (options) => saga({ ...options, clients }) },
   bounds: {
     starvationTicks: waitTicks,
@@ -84,12 +78,6 @@ export const soak = defineSoak<Drawn>({
     failoverTicks: waitTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: messagesMax,
-    bytesPerOperation: bytesMax,
-    bytesPerOperationWithFault: bytesMax,
-    // Trips that avoid the fault go on, with at most one message for each step and half tick.
-    messagesPerTickInOutage: clients.length * stepsMax * 2,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

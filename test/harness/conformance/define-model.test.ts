@@ -1,10 +1,11 @@
 /** The current names of model fields and exports, beside those of the first release. */
 import { afterAll, expect, test } from 'vitest';
 import * as lockstep from '../../../harness/lockstep.ts';
-import { model } from '../../../models/saga/model.ts';
+import { model as saga } from '../../../models/saga/model.ts';
 import { OwnFolder } from '../../cli/own-folder.ts';
 
 const { defineModel } = lockstep;
+const { recorded: _recorded, checks: _checks, ...model } = saga;
 const own = new OwnFolder();
 afterAll(() => own.remove());
 

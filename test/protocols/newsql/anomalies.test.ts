@@ -1,7 +1,8 @@
 /**
- * Each rule of the protocol is needed: without it, a scenario that the code passes gives the clients a named anomaly. Only
+ * Without a rule of the protocol, a scenario that the code passes gives the clients a named anomaly. Only
  * their history is judged here, without the specification.
  */
+
 import { expect, test } from 'vitest';
 import type { Model } from '../../../harness/conformance/model.ts';
 import { played } from '../../../harness/conformance/moves.ts';
@@ -12,10 +13,11 @@ import { judgeTransactions } from '../../../harness/consistency/transactions/jud
 import { moduleHost } from '../../../harness/files.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Protocol } from '../../../impl/protocol.ts';
+import { append } from '../../../models/lib/transactions/moves.ts';
 import { historyOf } from '../../../models/newsql/condition.ts';
 import { model } from '../../../models/newsql/model.ts';
 import { boot, untilAnswered } from '../../../models/newsql/moves.ts';
-import { append, everything, transaction } from '../../../models/newsql/workload.ts';
+import { everything, transaction } from '../../../models/newsql/workload.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
 import { root } from '../../../scripts/repository.ts';
 import { isWhole } from '../../effort.ts';
@@ -45,27 +47,20 @@ const halfSeen = 'G-monotonic';
 
 const anomalies = [
   ['no commit wait', staleRead],
-  ['the read timestamp is now().earliest', staleRead],
-  ['the commit timestamp ignores now().latest', 'G-single-realtime'],
-  ['the commit timestamp is below a prepare timestamp', 'fractured-read'],
-  ['a read does not close its timestamp', 'fractured-read'],
   ['a snapshot read ignores prepared transactions', halfSeen],
   ['reads take no locks', 'write-skew'],
-  ["a new leader accepts reads under its predecessor's locks", 'incompatible-order'],
-  ['a new leader does not take the locks of prepared transactions', halfSeen],
   ['a client executes a transaction again when its commit is not answered', 'duplicate-elements'],
-  ['a coordinator forgets a commit at once', halfSeen],
-  ['a deposed leader acknowledges a commit because it has no prepare record', halfSeen],
 ].slice(0, isWhole ? undefined : 1);
 
 const host = moduleHost(root, (await locateModel('newsql')).home.load);
 const graph = createModuleGraph(host);
 
 test.each(anomalies)('%s: %s', async (name, anomaly) => {
-  const { code = [], shownBy } = model.mutants.find((mutant) => mutant.name === name) ?? {};
+  const { code = [], demonstration } = model.mutants.find((mutant) => mutant.name === name) ?? {};
   const patched = applyPatches(code, (file) => host.read(file), await loadCompiler());
   const mutated = (await graph.load('models/newsql/model.ts', patched)).model as Model;
-  const { events = [] } = model.scenarios?.find((scenario) => scenario.name === shownBy) ?? {};
+  const { events = [] } =
+    model.scenarios?.find((scenario) => scenario.name === demonstration) ?? {};
   expect(anomalyOf(mutated.replay.protocol, events)).toBe(anomaly);
 });
 

@@ -1,11 +1,13 @@
 /** Options, limits and odd keys, on shards of one replica. */
+
 import { expect, test } from 'vitest';
 import { call, played } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { type NewSqlOptions, newsql } from '../../../impl/newsql/newsql.ts';
+import { append, read, scan, write } from '../../../models/lib/transactions/moves.ts';
 import { shardsOf } from '../../../models/newsql/layout.ts';
 import { boot, untilAnswered } from '../../../models/newsql/moves.ts';
-import { append, read, scan, write } from '../../../models/newsql/workload.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
 const options: NewSqlOptions = {
   shards: shardsOf(['m'], [1, 1]),
@@ -59,12 +61,20 @@ test("a write that does not fit into Raft's log fails", () => {
 });
 
 test('options and operations that make no sense are refused with their cause', () => {
-  expect(() => newsql({ ...options, shards: shardsOf([''], [1, 1]) })).toThrow(
-    'order of their keys',
+  expectRefusedOptions(
+    (wrong: Partial<NewSqlOptions>) => newsql({ ...options, ...wrong }),
+    [
+      [{ versionsMax: 0 }, 'versionsMax'],
+      [{ attemptsMax: 0 }, 'attemptsMax'],
+      [{ retryTicks: 1.5 }, 'retryTicks'],
+      [{ shards: [] }, 'order of their keys'],
+      [{ shards: shardsOf([''], [1, 1]) }, 'order of their keys'],
+      [{ shards: shardsOf(['t', 'm'], [1, 1, 1]) }, 'order of their keys'],
+      [{ shards: options.shards.slice(1) }, 'empty key'],
+      [{ clients: ['a1'] }, 'the same name'],
+      [{ clients: ['t1'] }, 'the same name'],
+    ],
   );
-  expect(() => newsql({ ...options, shards: options.shards.slice(1) })).toThrow('empty key');
-  expect(() => newsql({ ...options, clients: ['a1'] })).toThrow('the same name');
-  expect(() => newsql({ ...options, versionsMax: 0 })).toThrow('versionsMax must be');
   const staleWrite = { accesses: [write('a', '')], staleTicks: 1 };
   expect(newsql(options).validateOperation?.(staleWrite, 'c#1')).toContain('must be read-only');
 });

@@ -1,11 +1,11 @@
 /** The study site's picture of the CDN: each tier's copy of each page, the fills in flight, and the purge log. */
-import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import { type Cell, type Lesson, setupOf, type Widget, type World } from 'lockstep/model';
 import type { Edge } from '../../impl/cdn/edge.ts';
 import { serversOf } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import type { Written } from '../../impl/http-cache/message.ts';
 import { purgeRecords } from './projection.ts';
-import { origin, setupOf, shield } from './scopes.ts';
+import { origin, type Setup, shield } from './scopes.ts';
 
 type Row = Extract<Widget, { kind: 'table' }>['rows'][number];
 
@@ -23,7 +23,7 @@ function noteOf(server: Server | undefined): string {
 /** A page's versions are numbered by its writes. A body's first word identifies its write, and the rest its variant. */
 function copiesOf(world: World): Widget {
   const writes = (world.nodes.get(origin)?.records ?? []) as readonly Written[];
-  const { uris: all, settings } = setupOf(world);
+  const { uris: all, settings } = setupOf<Setup>(world);
   const uris = all.filter((uri, index) => index === 0 || writes.some((one) => one.uri === uri));
   const versionsOf = (uri: string) =>
     writes.filter((one) => one.uri === uri).map(({ body }) => body?.split(' ')[0]);
@@ -83,7 +83,7 @@ function purgesOf(world: World, label: string): Row & { readonly first: number }
 
 export const lesson: Lesson = {
   picture(world) {
-    const servers = serversOf(setupOf(world).settings);
+    const servers = serversOf(setupOf<Setup>(world).settings);
     const purges =
       purgeRecords(world).length === 0 ? [] : servers.map((node) => purgesOf(world, node));
     return [

@@ -4,6 +4,7 @@ import {
   defineSignature,
   keyOf,
   type MappingContext,
+  setupOf,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -25,7 +26,7 @@ import {
   storedAt,
   writesOf,
 } from './projection.ts';
-import { origin, setupOf } from './scopes.ts';
+import { origin, type Setup } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'CdnHierarchy',
@@ -52,7 +53,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const isServer = ({ node, before }: MappingContext): boolean =>
-  serversOf(setupOf(before).settings).includes(node);
+  serversOf(setupOf<Setup>(before).settings).includes(node);
 
 /** The message of a delivery that has reached its end. */
 export function arrived({ event, node }: MappingContext): Payload | undefined {

@@ -1,34 +1,25 @@
 /** The CDN: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults, withSetup } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
 import { defaultTuning } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { purgeBarrier } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { checks } from './properties.ts';
 import { purgeLogMapping } from './purge-log-mapping.ts';
 import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { routingMapping } from './routing-mapping.ts';
 import { scenarios } from './scenarios.ts';
-import {
-  checksOf,
-  finite,
-  link,
-  registered,
-  replayed,
-  settings,
-  setupOf,
-  shield,
-  siteOf,
-} from './scopes.ts';
+import { finite, link, replayed, settings, shield, siteOf } from './scopes.ts';
 import { soak } from './soak.ts';
 import { settled, workload } from './workload.ts';
 
-const fixed = checksOf(replayed);
 const real = { ...replayed, settings: { ...cluster, ...defaultTuning } };
 
 function status(state: Server | object): string {
@@ -59,18 +50,19 @@ export const model = defineModel({
     'MCPurgeLog.cfg',
     'MCOverlayRouting.cfg',
     'OverlayConvergence.cfg',
+    ...brokenConfigs({
+      'MCPurgeBarrierBrokenVary.cfg': 'VariantRespectedInv',
+      'MCPurgeBarrierBrokenQueue.cfg': 'WaitsOnceProp',
+      'MCOverlayRoutingBrokenRestart.cfg': 'LoopFreeInv',
+      'MCOverlayRoutingBrokenFlap.cfg': 'NoFlapProp',
+    }),
   ],
   mapping,
   mappings: [
     { mapping: purgeLogMapping, config: 'MCPurgeLogReplay.cfg' },
     { mapping: routingMapping, config: 'MCOverlayRoutingReplay.cfg' },
   ],
-  // The scopes of refine have other settings. Each drawn setting brings its own properties, and the invariants.
-  stepProperties: fixed.stepProperties.map((property) => ({
-    ...property,
-    appliesTo: (step) => setupOf(step.world) === replayed && property.appliesTo(step),
-  })),
-  timed: fixed.timed,
+  checks,
   soak,
   messageChecks: {},
   fairness: { retransmits: true },
@@ -91,7 +83,7 @@ export const model = defineModel({
   refine,
   refineAlso,
   run: {
-    protocol: () => registered(cdn({ ...real.settings, site: siteOf(real) }), real),
+    protocol: () => withSetup(cdn({ ...real.settings, site: siteOf(real) }), real),
     workload: workload(Number.POSITIVE_INFINITY),
     status,
     listen,

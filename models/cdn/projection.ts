@@ -1,5 +1,5 @@
 /** The first page of a world, as specs/cdn/CdnHierarchy.tla sees it. Requests are numbered in the order of their sending. */
-import type { NodeId, World } from 'lockstep/model';
+import { type NodeId, setupOf, type World } from 'lockstep/model';
 import {
   type Message,
   type Payload,
@@ -16,9 +16,9 @@ import {
   type Written,
 } from '../../impl/http-cache/message.ts';
 import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
-import { origin, setupOf, shield } from './scopes.ts';
+import { origin, type Setup, shield } from './scopes.ts';
 
-export const watched = (world: World): string => setupOf(world).uris[0] as string;
+export const watched = (world: World): string => setupOf<Setup>(world).uris[0] as string;
 
 const lists = new WeakMap<object, readonly Payload[]>();
 
@@ -140,12 +140,14 @@ export const byNode = <T>(nodes: readonly NodeId[], value: (node: NodeId) => T):
   new Map(nodes.map((node) => [node, value(node)]));
 
 export function crashesOf(world: World): number {
-  const counts = serversOf(setupOf(world).settings).map((node) => world.nodes.get(node)?.crashes);
+  const counts = serversOf(setupOf<Setup>(world).settings).map(
+    (node) => world.nodes.get(node)?.crashes,
+  );
   return counts.reduce((sum: number, count = 0) => sum + count, 0);
 }
 
 export function hierarchyOf(world: World) {
-  const { settings } = setupOf(world);
+  const { settings } = setupOf<Setup>(world);
   const caches = serversOf(settings);
   return {
     newest: writesOf(world).length,

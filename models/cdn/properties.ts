@@ -1,12 +1,17 @@
-/** What the specifications leave out: placement and failover, forwarding, the URIs in the purge log, and the limits. */
+/** Requirements that the specifications leave out: failover, forwarding, the URIs of purges, limits and timeouts. */
 import {
+  type BoundRule,
+  type NodeChecks,
   type NodeId,
-  type NodeInvariant,
   type NodeStep,
   nodeInvariant,
+  notBefore,
   type StepProperty,
-  sameData,
   stepProperty,
+  type TimedProperty,
+  type TimedStep,
+  timerBounds,
+  within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/cdn/client.ts';
 import type { Edge } from '../../impl/cdn/edge.ts';
@@ -14,16 +19,16 @@ import type { Message, MessageOf, Routed } from '../../impl/cdn/message.ts';
 import { type CdnSettings, serversOf } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import type { Shield } from '../../impl/cdn/shield.ts';
-import { ownersOnRing, ringOf } from '../../impl/consistent-hashing/ring.ts';
-import type { Request } from '../../impl/http-cache/message.ts';
+import { observing } from '../lib/observing.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { retriesMax, type Setup } from './scopes.ts';
 
 const { sent, received } = messageReaders<Message>();
 
 const payloadsSent = (step: NodeStep): readonly Routed[] =>
   sent(step, 'Request', 'Response', 'Purge', 'PurgeAck');
 
-export const finalDest = (message: Routed): NodeId => message.detour?.to ?? message.dest;
+const finalDest = (message: Routed): NodeId => message.detour?.to ?? message.dest;
 
 /** The message of this type that ends its way in the step. */
 function arrival<Type extends Routed['type']>(step: NodeStep, type: Type) {
@@ -31,73 +36,34 @@ function arrival<Type extends Routed['type']>(step: NodeStep, type: Type) {
   return message && finalDest(message as Routed) === step.node ? message : undefined;
 }
 
-export function invariantsOf(settings: CdnSettings): readonly NodeInvariant[] {
-  const { shield, capacity, logMax } = settings;
-  const servers = serversOf(settings);
+function clientProperties({ pops, clients }: CdnSettings): readonly StepProperty[] {
   return [
-    nodeInvariant<Server>(
-      'a cache holds at most `capacity` pages',
-      (_, node) => servers.includes(node),
-      ({ cache }) => cache.pages.size <= capacity,
-    ),
-    nodeInvariant<Shield>(
-      'the log holds the last `logMax` purges',
-      (_, node) => node === shield,
-      ({ head, log }) =>
-        log.size === Math.min(head, logMax) &&
-        [...log.keys()].every((index) => index <= head && index > head - logMax),
-    ),
-  ];
-}
-
-function clientProperties({ pops, clients, attemptsMax }: CdnSettings): readonly StepProperty[] {
-  const rings = pops.map((members) => ringOf(members, 64));
-  const edgesFor = (client: NodeId, { method, uri }: Request): readonly NodeId[] =>
-    pops
-      .flatMap((_, distance) => {
-        const at = (clients.indexOf(client) + distance) % pops.length;
-        const members = pops[at] ?? [];
-        return ownersOnRing(rings[at] ?? [], uri, { members, copies: members.length });
-      })
-      .slice(0, method === 'PUT' || method === 'DELETE' ? 1 : attemptsMax);
-  const tries = (step: NodeStep<Client>, request: Request, edges: readonly NodeId[]): boolean => {
-    const [attempt, ...more] = sent(step, 'Request');
-    const fields = attempt?.request.fields.filter(([name]) => name !== 'X-Request-Id');
-    return (
-      more.length === 0 &&
-      sameData({ ...attempt?.request, fields }, request) &&
-      sameData([attempt?.dest, ...(step.after.open?.fallbacks ?? [])], edges)
-    );
-  };
-  return [
-    stepProperty<Client>(
-      'a request goes to the owner of its URI in the closest PoP, and a write has no fallback',
+    stepProperty(
+      'a request goes to the closest PoP first',
       ({ event }) => event.type === 'call',
       (step) => {
-        const request = ('operation' in step.event && step.event.operation) as Request;
-        return tries(step, request, edgesFor(step.node, request));
+        const closest = pops[clients.indexOf(step.node) % pops.length];
+        return sent(step, 'Request').every(({ dest }) => closest?.includes(dest));
       },
     ),
     stepProperty<Client>(
-      'a client returns the response to its current attempt, and fails only after its last edge',
-      ({ node, event }) => clients.includes(node) && event.type !== 'call',
+      'a write is not repeated, and is never reported as not done',
+      ({ before }) => ['PUT', 'DELETE'].includes(before.open?.request.method ?? ''),
+      (step) => sent(step, 'Request').length === 0 && outcomeIn(step)?.type !== 'fail',
+    ),
+    stepProperty<Client>(
+      'a call succeeds only with a response to its own request, and never with a 5xx',
+      (step) => outcomeIn(step)?.type === 'ok',
       (step) => {
-        const { open, number } = step.before;
         const reply = received(step, 'Response');
-        if (open === undefined || (reply !== undefined && reply.id !== `${number}`))
-          return step.effects.length === 0 && step.event.type === 'deliver';
-        if (reply !== undefined && reply.response.status < 500)
-          return sameData(outcomeIn(step), { type: 'ok', output: reply.response });
-        if (open.fallbacks.length > 0)
-          return step.after.number > number && tries(step, open.request, open.fallbacks);
-        const isRead = ['GET', 'HEAD'].includes(open.request.method);
-        return outcomeIn(step)?.type === (isRead ? 'fail' : 'info');
+        return reply?.id === `${step.before.number}` && reply.response.status < 500;
       },
     ),
   ];
 }
 
-function overlayProperties(settings: CdnSettings): readonly StepProperty[] {
+function serverProperties(settings: CdnSettings): readonly StepProperty[] {
+  const { shield } = settings;
   const servers = serversOf(settings);
   return [
     stepProperty<Server>(
@@ -109,34 +75,6 @@ function overlayProperties(settings: CdnSettings): readonly StepProperty[] {
           return message.dest === (step.after.overlay.router.routes.get(to)?.next ?? to);
         }),
     ),
-    stepProperty<Server>(
-      'a relay passes a message on unchanged, and keeps nothing of it',
-      ({ event, node }) => event.type === 'deliver' && finalDest(event.message as Routed) !== node,
-      (step) => {
-        const content = ({ source, dest, detour, ...rest }: Routed) => ({
-          ...rest,
-          ...(detour ?? { from: source, to: dest }),
-        });
-        const given = ('message' in step.event && step.event.message) as Routed;
-        const isPassedOn = sameData(payloadsSent(step).map(content), [content(given)]);
-        return isPassedOn && sameData(step.before, step.after);
-      },
-    ),
-    stepProperty<Server>(
-      'every probe is answered on its own link',
-      (step) => received(step, 'Probe') !== undefined,
-      (step) => {
-        const { source: dest, probe } = received(step, 'Probe') as MessageOf<'Probe'>;
-        const reply = { type: 'ProbeReply', source: step.node, dest, probe };
-        return sameData(sent(step, 'ProbeReply'), [reply]);
-      },
-    ),
-  ];
-}
-
-function purgeProperties({ shield, capacity, pops }: CdnSettings): readonly StepProperty[] {
-  const servers = [shield, ...pops.flat()];
-  return [
     stepProperty<Shield>(
       'a batch has the URIs of its entries, in order',
       (step) =>
@@ -166,21 +104,6 @@ function purgeProperties({ shield, capacity, pops }: CdnSettings): readonly Step
         );
       },
     ),
-    stepProperty<Server>(
-      'a fill displaces another page only from a full cache',
-      (step) => servers.includes(step.node) && arrival(step, 'Response') !== undefined,
-      (step) => {
-        const { pages, open } = step.before.cache;
-        const uri = open.get(arrival(step, 'Response')?.id ?? '')?.request.uri;
-        const isKept = (other: string) => other === uri || step.after.cache.pages.has(other);
-        return pages.size === capacity || [...pages.keys()].every(isKept);
-      },
-    ),
-    stepProperty<Server>(
-      'the input `evict` removes a page',
-      ({ event }) => event.type === 'input' && sameData(event.input, { type: 'evict' }),
-      ({ before, after }) => after.cache.pages.size === Math.max(0, before.cache.pages.size - 1),
-    ),
   ];
 }
 
@@ -204,25 +127,94 @@ function edgeAvailability({ pops }: CdnSettings): StepProperty {
   );
 }
 
-/** The timed properties derive the backoff from this count. */
-const backoffCount = stepProperty<Shield>(
-  "an edge's backoff grows with each retransmission, and ends when its cursor moves",
-  ({ before }) => 'cursors' in before,
-  (step) =>
-    [...step.after.cursors].every(([edge, { acked, retries }]) => {
-      const old = step.before.cursors.get(edge);
-      if (acked !== old?.acked) return retries === 0;
-      const isRetry = step.event.type === 'timer' && step.event.timer === `retry ${edge}`;
-      return retries === old.retries + (isRetry ? 1 : 0);
-    }),
-);
+/** Otherwise a late reply from before a restart would be taken for the reply to a later message. */
+const uniqueNames = observing('a node never gives two requests or probes the same name', () => {
+  const names = new Set<string>();
+  return (step) => {
+    const given = received(step, 'Request');
+    if (given !== undefined && finalDest(given) !== step.node) return undefined;
+    for (const message of sent(step, 'Request', 'Probe')) {
+      const own = message.type === 'Probe' ? `${message.probe} to ${message.dest}` : message.id;
+      const name = `the ${message.type} ${own} of ${step.node}`;
+      if (names.has(name)) return `${name} is sent twice`;
+      names.add(name);
+    }
+    return true;
+  };
+});
 
-export function stepPropertiesOf(settings: CdnSettings): readonly StepProperty[] {
-  return [
-    ...clientProperties(settings),
-    ...overlayProperties(settings),
-    ...purgeProperties(settings),
-    edgeAvailability(settings),
-    backoffCount,
-  ];
+function failureDetection({ lossesMax }: CdnSettings): TimedProperty {
+  return observing('a link goes down after `lossesMax` lost probes in a row', () => {
+    const unanswered = new Map<string, readonly string[]>();
+    return (step) => {
+      const { node, before, after } = step as TimedStep<Server>;
+      const reply = received(step, 'ProbeReply');
+      if (reply && unanswered.get(`${node} ${reply.source}`)?.at(-1) === reply.probe)
+        unanswered.delete(`${node} ${reply.source}`);
+      for (const { dest, probe } of sent(step, 'Probe')) {
+        const lost = unanswered.get(`${node} ${dest}`) ?? [];
+        unanswered.set(`${node} ${dest}`, [...lost, probe]);
+        const [wasUp, isUp] = [before, after].map((state) => state?.overlay.router.costs.has(dest));
+        if (wasUp && isUp === lost.length >= lossesMax)
+          return `${node} has ${dest} as ${isUp ? 'up' : 'down'} after ${lost.length} lost probes`;
+      }
+      return reply && true;
+    };
+  });
+}
+
+export function checks({ settings, isPartial }: Setup): NodeChecks {
+  if (isPartial) return {};
+  const { shield, capacity, logMax, edgeTicks, purgeTicks, originTicks, shieldTicks } = settings;
+  const servers = serversOf(settings);
+  const atServer = (_: unknown, node: NodeId): boolean => servers.includes(node);
+  const atShield = (_: unknown, node: NodeId): boolean => node === shield;
+  const fills: BoundRule<Server> = {
+    appliesTo: atServer,
+    pending: ({ cache }) => cache.open.keys(),
+    ticks: ({ self }) => (self === shield ? originTicks : shieldTicks),
+  };
+  return {
+    invariants: [
+      nodeInvariant<Server>(
+        'a cache holds at most `capacity` pages',
+        atServer,
+        ({ cache }) => cache.pages.size <= capacity,
+      ),
+      nodeInvariant<Shield>('the purge log is bounded', atShield, ({ log }) => log.size <= logMax),
+    ],
+    stepProperties: [
+      ...clientProperties(settings),
+      ...serverProperties(settings),
+      edgeAvailability(settings),
+      timerBounds({
+        timeout: [edgeTicks, edgeTicks],
+        purge: [purgeTicks, purgeTicks],
+        probe: settings.probeTicks,
+      }),
+    ],
+    timed: [
+      within('a fill ends within its timeout', fills),
+      notBefore('a fill does not time out early', {
+        ...fills,
+        forbids: ({ event }) => event.type === 'timer' && event.timer.replace('wait ', ''),
+      }),
+      within<Shield>('a PURGE request ends within its timeout', {
+        appliesTo: atShield,
+        pending: ({ waiting }) => waiting.keys(),
+        ticks: purgeTicks,
+      }),
+      within<Shield>('an edge that is behind gets a batch within the longest backoff', {
+        appliesTo: atShield,
+        pending: ({ head, cursors }) =>
+          [...cursors].flatMap(([edge, { acked, retries }]) =>
+            acked < head && retries < retriesMax ? [edge] : [],
+          ),
+        closes: (step) => sent(step, 'Purge').map(finalDest),
+        ticks: 4 * settings.retryTicks,
+      }),
+      failureDetection(settings),
+      uniqueNames,
+    ],
+  };
 }

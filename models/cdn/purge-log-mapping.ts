@@ -3,6 +3,7 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  setupOf,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -12,7 +13,7 @@ import type { Shield } from '../../impl/cdn/shield.ts';
 import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
 import { arrived, isServer } from './mapping.ts';
 import { byNode, crashesOf, payloadsIn, purgeRecords } from './projection.ts';
-import { setupOf, shield } from './scopes.ts';
+import { type Setup, shield } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'PurgeLog',
@@ -65,7 +66,7 @@ function historyOf({ network: { everSent } }: World) {
 
 export const purgeLogMapping = spec.mapping({
   abstraction(world) {
-    const edges = setupOf(world).settings.pops.flat();
+    const edges = setupOf<Setup>(world).settings.pops.flat();
     const edgeOf = (edge: string) => world.nodes.get(edge)?.state as Edge | undefined;
     return {
       head: shieldOf(world)?.head ?? purgeRecords(world).length,

@@ -10,4 +10,21 @@ export const recorded = {
     "MCOverlayRouting.cfg": [2110, 30888, 18],
     "OverlayConvergence.cfg": [934, 6743, 17],
   },
+  costs: {
+    "messagesPerOperation": 15.4,
+    "messagesPerOperationWithFault": 16,
+    "bytesPerOperation": 2150,
+    "bytesPerOperationWithFault": 2390,
+    "messagesPerTickInOutage": 1.11,
+    "messagesPerTickAtRest": 1.35,
+  },
+  mutants: {
+    "a fill from before a purge is stored after it": 3,
+    "only the edges are purged": 1,
+    "requests are not collapsed": 1,
+    "an edge skips the purges that the log has dropped": 3,
+    "the first acknowledgement completes a purge": 1,
+    "any route is feasible": 20,
+    "an edge without a route withdraws from service": 4,
+  },
 };

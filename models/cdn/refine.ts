@@ -13,6 +13,7 @@ import {
   type Protocol,
   type RefineScopeDefinition,
   type World,
+  withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
 import type { MessageOf, RecordOf } from '../../impl/cdn/message.ts';
@@ -33,7 +34,7 @@ import { bareRequest, getRequest, putRequest } from './pages.ts';
 import { cacheOf, purgeRecords, purgesOf, watched, writesOf } from './projection.ts';
 import { purgeLogMapping } from './purge-log-mapping.ts';
 import { routingMapping, updatesOf } from './routing-mapping.ts';
-import { link, origin, registered, replayed, shield, siteOf } from './scopes.ts';
+import { link, origin, replayed, shield, siteOf } from './scopes.ts';
 
 const operate = (node: NodeId, id: string, request: Request): Event =>
   input(node, { type: 'operate', id, request });
@@ -63,9 +64,9 @@ function cluster(changes: Partial<CdnSettings>, answers = false): Protocol {
   };
   const programs = new Map(plain.nodes.map((node) => [node, operated(node)]));
   const program = (node: NodeId) => programs.get(node) ?? plain.program(node);
-  return registered(
+  return withSetup(
     { ...plain, program, validateInput: () => undefined },
-    { ...replayed, settings },
+    { ...replayed, settings, isPartial: true },
   );
 }
 
@@ -196,7 +197,7 @@ function routing(config: string, updatesMax: number, crashesMax: number): Refine
   return {
     config,
     mapping: routingMapping,
-    protocol: registered(protocol, { ...replayed }),
+    protocol: withSetup(protocol, { ...replayed, isPartial: true }),
     options: { network: 'set' },
     workload: (world) => [
       input('e1', { type: 'up' }),

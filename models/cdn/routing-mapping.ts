@@ -4,6 +4,7 @@ import {
   defineSignature,
   type MappingContext,
   type NodeId,
+  setupOf,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -15,7 +16,7 @@ import { messageReaders } from '../lib/step-io.ts';
 import { uninterrupted } from '../lib/whole-step.ts';
 import { isServer } from './mapping.ts';
 import { byNode, crashesOf } from './projection.ts';
-import { setupOf } from './scopes.ts';
+import type { Setup } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'OverlayRouting',
@@ -43,7 +44,7 @@ function routerOf({ nodes, protocol }: World, node: NodeId): Router {
 
 function updateOf(world: World, { source, updates }: MessageOf<'Probe'>) {
   const { target: _, ...update } =
-    updates.find(({ target }) => target === setupOf(world).target) ?? {};
+    updates.find(({ target }) => target === setupOf<Setup>(world).target) ?? {};
   return { source, ...update };
 }
 
@@ -61,7 +62,7 @@ export function updatesOf(world: World): ReadonlySet<unknown> {
 
 export const routingMapping = spec.mapping({
   abstraction(world) {
-    const { settings, target } = setupOf(world);
+    const { settings, target } = setupOf<Setup>(world);
     const nodes = serversOf(settings);
     const routers = byNode(nodes, (node) => routerOf(world, node));
     return {
@@ -91,7 +92,7 @@ function measured(context: MappingContext): readonly Action[] {
   if (!isServer(context)) return [];
   const { node, before } = context;
   const [old, now] = [routerOf(before, node).costs, routerOf(uninterrupted(context), node).costs];
-  const changes = serversOf(setupOf(before).settings)
+  const changes = serversOf(setupOf<Setup>(before).settings)
     .filter((neighbour) => old.get(neighbour) !== now.get(neighbour))
     .map((m): Action => (now.has(m) ? ['Measure', node, m, now.get(m)] : ['LinkDown', node, m]));
   return sent(context, 'Probe').length > 0 ? [...changes, ['Advertise', node]] : changes;

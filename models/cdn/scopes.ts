@@ -6,7 +6,7 @@ import {
   type NodeId,
   type Protocol,
   similarNames,
-  type World,
+  withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
 import { type CdnSettings, serversOf, type Tuning } from '../../impl/cdn/options.ts';
@@ -15,8 +15,6 @@ import { ticks, type Written } from '../../impl/http-cache/message.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { firstPage, type Kind } from './pages.ts';
-import { invariantsOf, stepPropertiesOf } from './properties.ts';
-import { timedOf } from './timed.ts';
 
 export const [origin, shield] = ['origin', 'shield'];
 
@@ -29,6 +27,8 @@ export interface Setup {
   readonly target: NodeId;
   /** A node probes this often after each start, so that a history comes to rest. */
   readonly rounds: number;
+  /** The scopes of refine run only a part of the protocol, to which the properties do not apply. */
+  readonly isPartial?: boolean;
 }
 
 export const replayed: Setup = {
@@ -63,24 +63,12 @@ export const link = (_source: NodeId, _dest: NodeId, type: string): LinkAssumpti
   duplicating: type !== 'Request' && type !== 'Response',
 });
 
-const known = new WeakMap<Protocol, Setup>();
-
-/** Lets the mappings and the workload find the setup of a world. */
-export function registered(protocol: Protocol, setup: Setup): Protocol {
-  known.set(protocol, setup);
-  return protocol;
-}
-
-export function setupOf({ protocol }: World): Setup {
-  return known.get(protocol) ?? replayed;
-}
-
 export function siteOf({ uris, kind }: Pick<Setup, 'uris' | 'kind'>): readonly Written[] {
   return uris.map((uri, index) => firstPage(uri, index === 0 ? kind : 'fallback'));
 }
 
 /** Only an edge that stays down causes this many retransmissions. */
-const retriesMax = 30;
+export const retriesMax = 30;
 
 /** The protocol without the timers that would go on for ever. */
 export function finite(setup: Setup): Protocol {
@@ -102,14 +90,8 @@ export function finite(setup: Setup): Protocol {
     ]),
   );
   const program = (node: NodeId) => programs.get(node) ?? protocol.program(node);
-  return registered({ ...protocol, program }, setup);
+  return withSetup({ ...protocol, program }, setup);
 }
-
-export const checksOf = ({ settings, rounds }: Setup) => ({
-  invariants: invariantsOf(settings),
-  stepProperties: stepPropertiesOf(settings),
-  timed: timedOf(settings, { rounds, retriesMax }),
-});
 
 export const drawTuning = (fc: FastCheck) =>
   fc.record<Tuning>({
@@ -149,7 +131,6 @@ export const settings = defineSettings({
     const setup = { settings: own, uris, kind, target, rounds };
     return {
       protocol: finite(setup),
-      ...checksOf(setup),
       constants: {
         Edge: new Set(pops.flat()),
         Cacheable: kind === 'lasting',

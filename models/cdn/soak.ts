@@ -8,6 +8,7 @@ import {
   type SoakView,
   type TimedStep,
   within,
+  withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
 import { type CdnSettings, serversOf } from '../../impl/cdn/options.ts';
@@ -16,9 +17,7 @@ import type { Shield } from '../../impl/cdn/shield.ts';
 import { type Request, ticks } from '../../impl/http-cache/message.ts';
 import { purgeBarrier } from './condition.ts';
 import { bareRequest, getRequest, type Kind, kinds, languageOf, putRequest } from './pages.ts';
-import { invariantsOf, stepPropertiesOf } from './properties.ts';
 import { drawTuning, origin, replayed, shield, siteOf } from './scopes.ts';
-import { timedOf } from './timed.ts';
 
 interface Setting {
   readonly cdn: CdnSettings;
@@ -81,28 +80,10 @@ const routingTicks = ({ cdn: own }: Setting): number =>
 const lostCallTicks = ({ cdn: own }: Setting): number =>
   own.attemptsMax * own.edgeTicks + thinkTicks + own.edgeTicks;
 
-function probeRate({ cdn: own }: Setting): number {
-  const { length } = serversOf(own);
-  return (2 * length * (length - 1)) / own.probeTicks;
-}
-
-/** A purge costs the most: its request and response, and a batch and an acknowledgement for each edge, all on detours. */
-const callMessages = ({ cdn: own }: Setting): number => 6 + 4 * own.pops.flat().length;
-
-/** The probes during one call of each client are shared among these calls. */
-const messagesPerCall = (setting: Setting, callTicks: number): number =>
-  callMessages(setting) +
-  Math.ceil((probeRate(setting) * (thinkTicks / 2 + callTicks)) / setting.cdn.clients.length);
-
 const calmCallTicks = 4 * slowTicks + 4;
-
-/** The largest messages are a probe with an update for each of four caches, and a response with its fields. */
-const messageBytes = 300;
 
 const ages = ({ before, after }: TimedStep<Server>): boolean =>
   (after?.cache?.now ?? 0) > (before?.cache?.now ?? 0);
-
-const endless = { rounds: Infinity, retriesMax: Infinity };
 
 export const soak = defineSoak<Setting, View['memory']>({
   draw: (fc) =>
@@ -117,7 +98,12 @@ export const soak = defineSoak<Setting, View['memory']>({
         hasSlowPath,
       })),
   memory: () => ({ isReadOnly: false }),
-  cluster: (setting) => cdn({ ...setting.cdn, site: siteOf({ uris, kind: 'lasting' }) }),
+  cluster: ({ cdn: settings }) =>
+    withSetup(cdn({ ...settings, site: siteOf({ uris, kind: 'lasting' }) }), {
+      ...replayed,
+      settings,
+      uris,
+    }),
   delayTicks: (message, { hasSlowPath }) =>
     hasSlowPath && isBetween(message, 'e1') ? slowTicks : [0.5, 1],
   load,
@@ -150,10 +136,7 @@ export const soak = defineSoak<Setting, View['memory']>({
   ],
   runs: 7,
   condition: purgeBarrier,
-  invariants: (setting) => invariantsOf(setting.cdn),
-  stepProperties: (setting) => stepPropertiesOf(setting.cdn),
   timed: (setting) => [
-    ...timedOf(setting.cdn, endless),
     notBefore<Server>('a cache counts a second only once', {
       opens: ages,
       forbids: ages,
@@ -199,15 +182,6 @@ export const soak = defineSoak<Setting, View['memory']>({
     starvationTicks: (setting) => setting.cdn.edgeTicks + calmCallTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: (setting) => messagesPerCall(setting, calmCallTicks),
-    messagesPerOperationWithFault: (setting) => messagesPerCall(setting, setting.cdn.edgeTicks),
-    bytesPerOperation: (setting) => messageBytes * messagesPerCall(setting, calmCallTicks),
-    bytesPerOperationWithFault: (setting) =>
-      messageBytes * messagesPerCall(setting, setting.cdn.edgeTicks),
-    messagesPerTickInOutage: (setting) =>
-      probeRate(setting) + (setting.cdn.clients.length * callMessages(setting)) / (thinkTicks / 2),
-    // The measured interval may hold one more round.
-    messagesPerTickAtRest: (setting) => 1.5 * probeRate(setting),
     openCallsAtRest: 0,
     // The caches are anywhere between empty and full.
     stateGrowth: { factor: 1.5, slackBytes: 5000 },

@@ -7,6 +7,7 @@ import {
   lastOperation,
   type NodeId,
   openOperations,
+  setupOf,
   type World,
 } from 'lockstep/model';
 import { serversOf } from '../../impl/cdn/options.ts';
@@ -14,12 +15,12 @@ import type { Shield } from '../../impl/cdn/shield.ts';
 import type { Request } from '../../impl/http-cache/message.ts';
 import { bareRequest, getRequest, type Kind, kinds, languageOf, putRequest } from './pages.ts';
 import { cacheOf } from './projection.ts';
-import { setupOf, shield } from './scopes.ts';
+import { type Setup, shield } from './scopes.ts';
 
 const allKinds = Object.keys(kinds) as readonly Kind[];
 
 function requestsFor(world: World, client: NodeId): readonly Request[] {
-  const { uris, kind } = setupOf(world);
+  const { uris, kind } = setupOf<Setup>(world);
   const [first = '', ...others] = uris;
   const { length } = world.history;
   const other = others[length % others.length] as string;
@@ -43,7 +44,7 @@ export function workload(callsMax: number): (world: World) => readonly Event[] {
     const calls = freeClients(world, callsMax).flatMap((client) =>
       requestsFor(world, client).map((request) => call(client, request)),
     );
-    const caches = serversOf(setupOf(world).settings);
+    const caches = serversOf(setupOf<Setup>(world).settings);
     const node = caches[world.history.length % caches.length] as NodeId;
     const mayEvict = calls.length > 0 && (cacheOf(world, node)?.pages.size ?? 0) > 0;
     return mayEvict ? [...calls, input(node, { type: 'evict' })] : calls;

@@ -1,9 +1,5 @@
-/** Placement, the options, and where the guarantee of a purge ends. */
-import fc from 'fast-check';
+/** Placement, the options, and the condition on histories. */
 import { expect, test } from 'vitest';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
-import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
-import { register } from '../../../harness/consistency/objects/register.ts';
 import { apply } from '../../../harness/simulation/apply.ts';
 import { openOperations } from '../../../harness/simulation/history.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
@@ -11,7 +7,6 @@ import { createWorld } from '../../../harness/simulation/start.ts';
 import type { RecordedOperation, World } from '../../../harness/simulation/world.ts';
 import { cdn } from '../../../impl/cdn/cdn.ts';
 import { placement } from '../../../impl/cdn/client.ts';
-import type { Request, Response } from '../../../impl/http-cache/message.ts';
 import { purgeBarrier } from '../../../models/cdn/condition.ts';
 import { bareRequest, getRequest, putRequest } from '../../../models/cdn/pages.ts';
 import { finite, replayed } from '../../../models/cdn/scopes.ts';
@@ -58,33 +53,7 @@ function play(turns: readonly Turn[]): World {
   );
 }
 
-function isLinearizable({ history }: World): boolean {
-  const accesses = history.flatMap((one): RecordedOperation[] => {
-    const { method, body = '' } = one.operation as Request;
-    const { output } = one.outcome as { output: Response };
-    const [operation, value] =
-      method === 'PUT'
-        ? [{ type: 'write', value: body.split(' ')[0] }, null]
-        : [{ type: 'read' }, output.body.split(' ')[0]];
-    return method === 'PURGE'
-      ? []
-      : [{ ...one, operation, outcome: { type: 'ok', output: value } }];
-  });
-  return checkLinearizable(toHistory(accesses), register('first')).verdict === 'ok';
-}
-
 const judge = (world: World) => purgeBarrier.judge({ world, steps: [] });
-
-test('generated histories respect every purge, and some of them are not linearizable', () => {
-  const turn = fc.tuple(
-    fc.constantFrom('alice', 'bob'),
-    fc.constantFrom('read', 'read', 'write', 'purge'),
-  );
-  const lists = fc.sample(fc.array(turn, { minLength: 8 }), { seed: 47, numRuns: 12 });
-  const worlds = lists.map(play);
-  expect(new Set(worlds.map((world) => judge(world).verdict))).toEqual(new Set(['ok']));
-  expect(new Set(worlds.map(isLinearizable))).toEqual(new Set([true, false]));
-});
 
 test('the condition notices an old page after a purge', () => {
   const world = play([

@@ -1,20 +1,18 @@
 /** Consistent hashing: the configurations, mappings, scopes and minimum evidence of its verification. */
 import { defineModel, kv, usualFaults } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
-import { clientProperties } from './client-properties.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { probes } from './probes.ts';
 import { service } from './projection.ts';
-import { invariants, serverProperties } from './properties.ts';
+import { invariants, staleMessages, stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { streamingMapping } from './streaming-mapping.ts';
-import { timed } from './timed.ts';
 import { anything, settled } from './workload.ts';
 
 export const model = defineModel({
@@ -48,12 +46,17 @@ export const model = defineModel({
     },
     { file: 'MCConsistentHashingDebugTwoDead.cfg', expect: { violation: 'ChangeEndsProp' } },
     'MCStreaming.cfg',
+    ...brokenConfigs({
+      'MCConsistentHashingBrokenUnfinished.cfg': 'ReadFindsAckedWriteInv',
+      'MCConsistentHashingBrokenEarlierCopy.cfg': 'NoKeyUnownedInv',
+      'MCConsistentHashingBrokenTwoJoins.cfg': 'ReadFindsAckedWriteInv',
+      'MCStreamingBrokenOneStream.cfg': 'MajorityStreamedInv',
+    }),
   ],
   mapping,
   mappings: [{ mapping: streamingMapping, config: 'MCStreamingReplay.cfg' }],
   invariants,
-  stepProperties: [...serverProperties, ...clientProperties, ...probes],
-  timed,
+  stepProperties: [...stepProperties, staleMessages],
   soak,
   messageChecks: {},
   fairness: {

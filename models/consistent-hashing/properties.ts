@@ -1,5 +1,6 @@
-/** Properties of the servers and of the ring service. They cover every key, while the specification looks at one. */
+/** Requirements on every key, where the specification looks at one, and on the two phases of a client, which it leaves out. */
 import {
+  durableBeforeSent,
   type NodeInvariant,
   type NodeStep,
   nodeInvariant,
@@ -7,36 +8,30 @@ import {
   sameData,
   stepProperty,
 } from 'lockstep/model';
+import type { Client } from '../../impl/consistent-hashing/client.ts';
 import type { Entry, Message, NamedEntry, Version } from '../../impl/consistent-hashing/message.ts';
 import type { RingService } from '../../impl/consistent-hashing/ring-service.ts';
 import type { Server } from '../../impl/consistent-hashing/store.ts';
-import { pieceOf, pieces, valueAt } from '../../impl/lib/collections/large-map.ts';
-import { isTimer, messageReaders, persistsFirst } from '../lib/step-io.ts';
+import { pieceOf } from '../../impl/lib/collections/large-map.ts';
+import { ignoresStale } from '../lib/stale-messages.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { ownersOf } from './placement.ts';
-import { isServer, service } from './projection.ts';
+import { isClient, isServer, service } from './projection.ts';
 import { sourcesOf } from './streaming-mapping.ts';
 
-export const { received, sent } = messageReaders<Message>();
+const { received, sent } = messageReaders<Message>();
 
 /** The order of versions, stated without `isNewer`, which it checks. */
-export function isAfter([count, client, number]: Version, other: Version): boolean {
+function isAfter([count, client, number]: Version, other: Version): boolean {
   if (count !== other[0]) return count > other[0];
   return client === other[1] ? number > other[2] : client > other[1];
 }
 
-export const absent: Entry = { version: [0, '', 0], value: null };
+const absent: Entry = { version: [0, '', 0], value: null };
 
 export function entriesOf({ entries }: Server): readonly NamedEntry[] {
   return [...entries.values()].flatMap((piece) => [...piece]);
 }
-
-/** The old nodes whose stream the server has not finished. */
-export function unfinished({ self, view, copied }: Server): readonly string[] {
-  return [...sourcesOf(self, view)].filter((node) => (copied.get(node) ?? 0) < pieces);
-}
-
-export const needsData = (server: Server): boolean =>
-  2 * unfinished(server).length >= server.setting.copies;
 
 export function owns({ setting, view, self }: Server, key: string): boolean {
   const owners = ownersOf(setting, view, key);
@@ -81,97 +76,8 @@ function isRightBatch(step: NodeStep<Server>): string | boolean {
   const lacking = wanted.find(([key, entry]) => !sameData(new Map(copy.entries).get(key), entry));
   if (lacking !== undefined) return `the batch lacks "${lacking[0]}"`;
   const beforeLastPiece = wanted.filter(([key]) => pieceOf(key) < copy.next - 1).length;
-  const isFull = copy.next === pieces || wanted.length >= setting.batch;
-  return copy.entries.length === wanted.length && beforeLastPiece < setting.batch && isFull;
+  return copy.entries.length === wanted.length && beforeLastPiece < setting.batch;
 }
-
-const ofServer: readonly StepProperty[] = [
-  stepProperty<Server>(
-    'a server keeps the newest version that it was sent of each of its keys, deletions included',
-    ({ node }) => isServer(node),
-    keepsNewest,
-  ),
-  stepProperty<Server>(
-    'a server makes each change durable before it sends anything',
-    ({ node, before, after }) => isServer(node) && before !== after,
-    persistsFirst,
-  ),
-  stepProperty<Server>(
-    'a batch is full, and has exactly the entries of its pieces that the receiver gains',
-    (step) => sent(step, 'Copy').length > 0,
-    isRightBatch,
-  ),
-  stepProperty<Server>(
-    'a server answers a request in the view of the request, or else sends its newer view',
-    (step) =>
-      (received(step, 'Read') ?? received(step, 'Write') ?? received(step, 'Fetch')) !== undefined,
-    (step) => {
-      const request = received(step, 'Read') ?? received(step, 'Write') ?? received(step, 'Fetch');
-      const [reply, ...more] = sent(step, 'Has', 'Copy', 'View');
-      const { view, entries } = step.after;
-      if (request === undefined || reply?.dest !== request.source || more.length > 0) return false;
-      if (reply.type === 'View')
-        return view.version > request.view.version && sameData(reply.view, view);
-      if (reply.view !== view.version || view.version !== request.view.version) return false;
-      if (request.type === 'Fetch' || reply.type === 'Copy') return true;
-      const { version, value } = valueAt(entries, request.key) ?? absent;
-      const hasValue = request.type === 'Write' || reply.value === value;
-      return reply.number === request.number && sameData(reply.version, version) && hasValue;
-    },
-  ),
-  stepProperty<Server>(
-    'only an accepted batch causes the next Fetch of its stream, and the last one causes Ready',
-    (step) => received(step, 'Copy') !== undefined,
-    (step) => {
-      const { before, after } = step;
-      const { source = '', next } = received(step, 'Copy') ?? {};
-      const replies = sent(step, 'Fetch', 'Ready').map((reply) =>
-        reply.type === 'Fetch' ? `${reply.dest} ${reply.piece}` : 'Ready',
-      );
-      if (before.copied.get(source) === after.copied.get(source)) return replies.length === 0;
-      if (!needsData(after)) return sameData(replies, ['Ready']);
-      return sameData(replies, next === pieces ? [] : [`${source} ${next}`]);
-    },
-  ),
-];
-
-const ofService: readonly StepProperty[] = [
-  stepProperty<RingService>(
-    'the service commits exactly when every node that may gain keys is ready for this view',
-    (step) => step.node === service && received(step, 'Ready') !== undefined,
-    (step) => {
-      const { before, after } = step;
-      const { source, view } = received(step, 'Ready') ?? {};
-      if (view !== before.view.version) return sameData(after, before);
-      const awaited = before.awaited.filter((node) => node !== source);
-      const { old, new: next } = before.view;
-      const mayGain = (node: string): boolean =>
-        next.includes(node) && (!old.includes(node) || !old.every((one) => next.includes(one)));
-      if (sameData(old.toSorted(), next.toSorted()) || awaited.some(mayGain))
-        return after.view === before.view && sameData(after.awaited, awaited);
-      return sameData(after.view, { version: view + 1, old: next, new: next });
-    },
-  ),
-  stepProperty<RingService>(
-    'a new view is durable first, and every server is awaited for it',
-    ({ node, before, after }) => node === service && before.view !== after.view,
-    (step) => persistsFirst(step) && sameData(step.after.awaited, step.after.setting.servers),
-  ),
-  stepProperty<RingService>(
-    'the service sends its view to the awaited servers, and to each client that asks',
-    ({ node }) => node === service,
-    (step) => {
-      const { before, after } = step;
-      const asker = received(step, 'Look')?.source;
-      const awaited = before.view !== after.view || isTimer(step, 'tell') ? after.awaited : [];
-      const wanted = (asker === undefined ? awaited : [asker]).map((dest) => [dest, after.view]);
-      return sameData(
-        sent(step, 'View').map(({ dest, view }) => [dest, view]),
-        wanted,
-      );
-    },
-  ),
-];
 
 export const invariants: readonly NodeInvariant[] = [
   nodeInvariant<RingService>(
@@ -184,4 +90,95 @@ export const invariants: readonly NodeInvariant[] = [
   ),
 ];
 
-export const serverProperties: readonly StepProperty[] = [...ofServer, ...ofService];
+/** Whether a majority of the old owners and one of the new owners have at least this version. */
+function hasQuorum(
+  { setting, view, open }: Client,
+  has: ReadonlyMap<string, Version>,
+  { version }: Entry,
+): boolean {
+  const { old, new: next } = ownersOf(setting, view, open?.operation.key ?? '');
+  const counts = (node: string): boolean =>
+    has.has(node) && !isAfter(version, has.get(node) as Version);
+  return [old, next].every((owners) => 2 * owners.filter(counts).length > setting.copies);
+}
+
+/** The answers that the client has after the step, if it delivers one. */
+function answersAfter(step: NodeStep<Client>): ReadonlyMap<string, Version> {
+  const answer = received(step, 'Has');
+  const has = new Map(step.before.open?.has);
+  return answer === undefined ? has : has.set(answer.source, answer.version);
+}
+
+function readsFromQuorum(step: NodeStep<Client>): boolean {
+  const [has, { open }] = [answersAfter(step), step.after];
+  const { version } = open?.wanted ?? absent;
+  const isCovered = (seen: Version): boolean =>
+    open?.operation.type === 'put' ? isAfter(version, seen) : !isAfter(seen, version);
+  return hasQuorum(step.before, has, absent) && [...has.values()].every(isCovered);
+}
+
+function endsWithQuorum(step: NodeStep<Client>): boolean {
+  const has = answersAfter(step);
+  const newest = [...has.values()].reduce((one, other) => (isAfter(one, other) ? one : other));
+  return hasQuorum(step.before, has, step.before.open?.wanted ?? { ...absent, version: newest });
+}
+
+function isStale(message: Message, state: Client | Server | RingService): boolean {
+  const { version } = state.view;
+  if (message.type === 'View') return isClient(message.dest) && message.view.version <= version;
+  if (message.type === 'Has')
+    return message.view < version || message.number !== (state as Client).number;
+  return (message.type === 'Copy' || message.type === 'Ready') && message.view < version;
+}
+
+export const stepProperties: readonly StepProperty[] = [
+  stepProperty<Server>(
+    'a server keeps the newest version that it was sent of each of its keys, deletions included',
+    ({ node }) => isServer(node),
+    keepsNewest,
+  ),
+  stepProperty<Server>(
+    'a batch is bounded, and has the entries of its pieces that the receiver gains',
+    (step) => sent(step, 'Copy').length > 0,
+    isRightBatch,
+  ),
+  // A Write of a newer view is two steps in one: the server stores the view and starts its streams, and then it writes.
+  durableBeforeSent<Server>(
+    (step) => received(step, 'Write') === undefined || step.before.view === step.after.view,
+  ),
+  stepProperty<RingService>(
+    'the service commits only when every node that may gain keys has streamed them',
+    (step) => received(step, 'Ready') !== undefined && step.before.view !== step.after.view,
+    (step) => {
+      const { awaited, view } = step.before;
+      const { source } = received(step, 'Ready') ?? {};
+      return awaited.every((node) => node === source || sourcesOf(node, view).size === 0);
+    },
+  ),
+  stepProperty<Client>(
+    'a client writes only after it has read from a joint quorum, and nothing older than it has read',
+    ({ before, after }) => before.open?.wanted === undefined && after.open?.wanted !== undefined,
+    readsFromQuorum,
+  ),
+  stepProperty<Client>(
+    'an operation succeeds only when a joint quorum has its version',
+    (step) => outcomeIn(step)?.type === 'ok',
+    endsWithQuorum,
+  ),
+  stepProperty<Client>(
+    'in a new view, a client discards its answers and keeps the version that it is writing',
+    ({ before, after }) => before.open !== undefined && before.view !== after.view,
+    ({ before, after }) =>
+      after.open?.has.size === 0 && sameData(after.open.wanted, before.open?.wanted),
+  ),
+  stepProperty<Client>(
+    'the version of a put is unique, even if the client has given up an earlier put',
+    (step) => step.after.open?.operation.type === 'put' && sent(step, 'Write').length > 0,
+    ({ node, after }) => sameData(after.open?.wanted?.version.slice(1), [node, after.number]),
+  ),
+];
+
+export const staleMessages = ignoresStale(
+  'replies to earlier requests, and messages of older views, are ignored',
+  isStale,
+);

@@ -8,4 +8,20 @@ export const recorded = {
     "MCConsistentHashingLiveness.cfg": [204, 1820, 16],
     "MCStreaming.cfg": [3826, 35035, 15],
   },
+  costs: {
+    "messagesPerOperation": 29.5,
+    "messagesPerOperationWithFault": 21.8,
+    "bytesPerOperation": 2660,
+    "bytesPerOperationWithFault": 1980,
+    "messagesPerTickInOutage": 19.4,
+  },
+  mutants: {
+    "a key is hashed modulo the number of nodes": 2,
+    "virtual nodes of one server count as distinct replicas": 1,
+    "a quorum of the new owners suffices during a change": 3,
+    "a quorum of the old owners suffices during a change": 2,
+    "a new owner copies from one old owner": 2,
+    "servers answer clients that have a stale view": 2,
+    "tombstones are not streamed to a new owner": 13,
+  },
 };

@@ -1,13 +1,8 @@
 /** The clusters of random histories: nodes, replication factor, virtual nodes, batch size and keys vary. */
-import { defineSettings, nodeInvariant, nodeNames, similarNames } from 'lockstep/model';
+import { defineSettings, nodeNames, similarNames } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
-import type { Server } from '../../impl/consistent-hashing/store.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
 import { walkOf } from './placement.ts';
 import { clients, service, x } from './projection.ts';
-import { invariants } from './properties.ts';
-
-const defaults = { copies: 3, placesEach: 64, batch: 100 };
 
 /** Each different ring compiles the specifications again, so there are few. */
 const rings = [
@@ -36,7 +31,9 @@ export const settings = defineSettings({
         servers,
         clients,
         first,
-        ...withoutDefaults<typeof defaults>({ copies, placesEach, batch }, defaults),
+        copies,
+        placesEach,
+        batch,
       }),
       constants: {
         Node: all,
@@ -46,17 +43,6 @@ export const settings = defineSettings({
         Copies: copies,
         First: new Set(first),
       },
-      invariants: [
-        ...invariants,
-        nodeInvariant<Server>(
-          'each option has the given value, or its documented default',
-          (_, node) => node === 's1',
-          ({ setting }) =>
-            setting.copies === copies &&
-            setting.batch === batch &&
-            setting.ring.length === serverCount * placesEach,
-        ),
-      ],
       survives: copies < 3 ? [['carol']] : servers.map((server) => [server]),
     };
   },

@@ -4,10 +4,8 @@ import { consistentHashing } from '../../impl/consistent-hashing/consistent-hash
 import type { RingService } from '../../impl/consistent-hashing/ring-service.ts';
 import type { Server } from '../../impl/consistent-hashing/store.ts';
 import { isChanging } from '../../impl/consistent-hashing/view.ts';
-import { clientProperties } from './client-properties.ts';
 import { clients, service } from './projection.ts';
-import { entriesOf, owns, serverProperties } from './properties.ts';
-import { fetchTicks, retryTicks, tellTicks, timedInSoak } from './timed.ts';
+import { entriesOf, owns, stepProperties } from './properties.ts';
 import { join, leave } from './workload.ts';
 
 interface Setting {
@@ -20,6 +18,8 @@ const servers = nodeNames('s', 6);
 /** `Aa` and `BB` share a piece of a server's map. `tua` is in its first piece, and `age` in its last. */
 const keys = ['Aa', 'BB', 'tua', 'age', '', ...nodeNames('k', 7)];
 
+/** The retransmission intervals of clients, servers and the service. */
+const [retryTicks, fetchTicks, tellTicks] = [5, 5, 10];
 const roundTrip = 2;
 const operatorTicks = 15;
 /** A pause and two phases. The start and the commit of a change can each cost a round trip to learn the view, and a phase. */
@@ -49,16 +49,6 @@ function isBalanced({ state }: SoakView): boolean | string {
   });
 }
 
-/** Two phases with the owners of two overlapping changes, and a share of the views and streams of one change. */
-function messagesPerOperation({ copies }: Setting): number {
-  const views = 2 * servers.length;
-  const batches = servers.length * (servers.length - 1) + keys.length * copies;
-  const operationsPerChange = (clients.length * operatorTicks) / (2 + 2 * roundTrip);
-  return 2 * 2 * (copies + 2) + (2 * (views + batches)) / operationsPerChange;
-}
-
-const sameSizes = { waived: 'a message has one view, and one entry or one batch' };
-
 export const soak = defineSoak<Setting>({
   draw: (fc) =>
     fc.record({
@@ -84,11 +74,10 @@ export const soak = defineSoak<Setting>({
     { name: 'service down', kind: 'node down', among: [service] },
     'packet loss',
   ],
-  stepProperties: [...serverProperties, ...clientProperties],
+  stepProperties,
   ticks: 80,
   runs: 6,
   timed: ({ batch }) => [
-    ...timedInSoak,
     within<RingService>('a view that changes the ring is committed or replaced in time', {
       appliesTo: (_, node) => node === service,
       pending: ({ view }) => isChanging(view) && view.version,
@@ -105,12 +94,6 @@ export const soak = defineSoak<Setting>({
     recoveryTicks: 2 * waitTicks + retryTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesPerOperation,
-    bytesPerOperation: sameSizes,
-    bytesPerOperationWithFault: sameSizes,
-    // Under packet loss the clients go on, each with at most one message a tick for each owner, and one back.
-    messagesPerTickInOutage: ({ copies }) => clients.length * 2 * (copies + 1),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: {

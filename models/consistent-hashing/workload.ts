@@ -30,7 +30,7 @@ export const leave = (node: string) => command({ type: 'leave', node });
 /** This key meets three virtual nodes of s2 first. It moves when s5 joins, and is in the first piece of a server's map. */
 export const other = 'tua';
 /** This key has the owners of x, and is in the last piece. */
-export const last = 'age';
+const last = 'age';
 
 /** `ld` is in the same piece as x. `s2` hashes to the very point of a virtual node. */
 function otherKeys(world: World): readonly string[] {

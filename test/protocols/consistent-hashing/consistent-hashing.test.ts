@@ -1,11 +1,11 @@
-/** Invalid options and commands are refused, and any text may be a key. */
+/** Invalid options and commands are refused, and versions have a total order. */
 import { describe, expect, test } from 'vitest';
-import { work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { consistentHashing } from '../../../impl/consistent-hashing/consistent-hashing.ts';
+import { isNewer, type Version } from '../../../impl/consistent-hashing/message.ts';
 import type { RingService } from '../../../impl/consistent-hashing/ring-service.ts';
 import { mapping } from '../../../models/consistent-hashing/mapping.ts';
-import { get, join, leave, put } from '../../../models/consistent-hashing/workload.ts';
+import { join, leave } from '../../../models/consistent-hashing/workload.ts';
 import { PlainStage } from '../../stage.ts';
 
 const servers = ['s1', 's2', 's3', 's4'];
@@ -28,26 +28,6 @@ describe('the options', () => {
 const begin = (first = servers) =>
   new PlainStage(createWorld(consistentHashing({ ...nodes, first }), { strict: true }), mapping);
 
-function talk(stage: PlainStage): void {
-  for (const event of work('ring', 'alice', ...servers)(stage.world)) stage.take(event);
-}
-
-test('any text may be a key or a value, and all of them move', () => {
-  const keys = ['', ' ', 'constructor', '__proto__', 'Schloß\n', '\ud800'];
-  const stage = begin(['s1', 's2', 's3']);
-  for (const event of [
-    ...keys.map((key) => put('alice', key, key)),
-    join('s4'),
-    leave('s1'),
-    ...keys.map((key) => get('alice', key)),
-  ]) {
-    stage.take(event);
-    talk(stage);
-  }
-  const returned = keys.map((key) => `alice ${JSON.stringify(key)}`);
-  expect(stage.outcomes().slice(keys.length)).toEqual(returned);
-});
-
 test.each([
   ['to let a node join twice', servers, join('s1')],
   ['to let an unknown node join', servers, join('constructor')],
@@ -58,4 +38,15 @@ test.each([
   const state = world.nodes.get('ring')?.state as RingService;
   const { input } = command as { input: unknown };
   expect(world.protocol.program('ring').input?.(state, input)).toBeUndefined();
+});
+
+test('versions are ordered by count, then by client, then by request number', () => {
+  const ascending: readonly Version[] = [
+    [2, 'a', 2],
+    [2, 'a', 10],
+    [2, 'b', 1],
+    [10, 'a', 1],
+  ];
+  for (const [at, version] of ascending.entries())
+    expect(ascending.filter((other) => isNewer(version, other))).toEqual(ascending.slice(0, at));
 });

@@ -3,11 +3,11 @@
  * through its own process, unless they were not durable and the process has restarted. After an invalidation in that process,
  * it also reflects every write that was durable by then.
  */
-import type { Condition, RecordedOperation } from 'lockstep/model';
+import { type Condition, type RecordedOperation, setupOf } from 'lockstep/model';
 import { processOf } from '../../impl/local-cache/client.ts';
 import type { Operation, Output, Value } from '../../impl/local-cache/message.ts';
 import type { Layout } from '../../impl/local-cache/options.ts';
-import { setupOf } from './scopes.ts';
+import type { Setup } from './scopes.ts';
 
 interface Call extends Partial<Output> {
   readonly process: string;
@@ -74,7 +74,7 @@ function problemOf(
 export const freshReads: Condition = {
   name: 'read-your-writes within a process',
   judge({ world }) {
-    const { settings } = setupOf(world);
+    const { settings } = setupOf<Setup>(world);
     const calls = world.history
       .filter(({ outcome }) => outcome?.type !== 'fail')
       .map((one) => callOf(settings, one));

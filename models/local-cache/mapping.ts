@@ -3,18 +3,19 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  setupOf,
   stutter,
   timeOf,
   type World,
 } from 'lockstep/model';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { Committed } from '../../impl/local-cache/database.ts';
+import type { Entry, Lru } from '../../impl/local-cache/lru.ts';
 import type { Message, MessageOf, Value, Write } from '../../impl/local-cache/message.ts';
 import { failed, type Process } from '../../impl/local-cache/process-state.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { uninterrupted } from '../lib/whole-step.ts';
-import { entriesOf } from './properties.ts';
-import { type Counted, database, setupOf, watched } from './scopes.ts';
+import { type Counted, database, type Setup, watched } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'LocalCache',
@@ -58,11 +59,22 @@ export const processIn = (world: World) => world.nodes.get(watched)?.state as Pr
 const recordsIn = (world: World) =>
   (world.nodes.get(database)?.records ?? []) as readonly Committed[];
 
-const keyOf = (world: World, key: string): number => setupOf(world).keys.indexOf(key) + 1;
+const keyOf = (world: World, key: string): number => setupOf<Setup>(world).keys.indexOf(key) + 1;
 const numberOf = (value: Value | typeof failed): Value => (value === failed ? -1 : (value ?? 0));
 
 const writesOf = (world: World, writes: Iterable<Write>) =>
   new Set([...writes].map(([key, value]) => ({ key: keyOf(world, key), value: numberOf(value) })));
+
+/** From the least recently used entry on. It stops even if the list has a cycle. */
+export function entriesOf<T>({ links, oldest }: Lru<T>): readonly (Entry<T> & { key: string })[] {
+  const entries: (Entry<T> & { key: string })[] = [];
+  for (let key = oldest; key !== null && entries.length <= links.size; ) {
+    const link = links.get(key);
+    if (link !== undefined) entries.push({ key, value: link.value, expires: link.expires });
+    key = link?.newer ?? null;
+  }
+  return entries;
+}
 
 interface Traffic {
   readonly requests: readonly object[];
@@ -106,7 +118,7 @@ function abstraction(world: World) {
   const table = new Map(records.flatMap(({ writes }) => writes));
   const batches = process?.batch ? [process.batch] : [];
   return {
-    db: setupOf(world).keys.map((key) => numberOf(table.get(key) ?? null)),
+    db: setupOf<Setup>(world).keys.map((key) => numberOf(table.get(key) ?? null)),
     committed: idOf(records.findLast(({ batch }) => batch?.writer === watched)?.batch?.number),
     others: writesElsewhere(world).length,
     now: timeOf(world, watched).monotonic,

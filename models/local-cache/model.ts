@@ -2,18 +2,18 @@
 import { defineModel, usualFaults } from 'lockstep/model';
 import { defaultTuning } from '../../impl/local-cache/options.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { freshReads } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepPropertiesOf } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
-import { counting, link, registered, replayed, settings, setupOf } from './scopes.ts';
+import { cluster, counting, link, replayed, settings } from './scopes.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { settled, workload } from './workload.ts';
 
 export const model = defineModel({
@@ -39,15 +39,16 @@ export const model = defineModel({
     'MCFreshnessJitter.cfg',
     { file: 'MCFreshnessDebugStale.cfg', expect: { violation: 'DebugStale' } },
     'MCLocalCache.cfg',
+    ...brokenConfigs({
+      'MCFreshnessBrokenOwnWrite.cfg': 'ReadYourWritesInv',
+      'MCFreshnessBrokenJitter.cfg': 'ExpireApartInv',
+      'MCLocalCacheBrokenWaiters.cfg': 'EveryWaiterReleasedProp',
+      'MCFreshnessBrokenEvictedLoad.cfg': 'OneLoadPerKeyInv',
+      'MCFreshnessBrokenFifo.cfg': 'LruOrderInv',
+    }),
   ],
   mapping,
-  invariants,
-  // The scopes of refine have no replies to check. Each drawn setting brings its own properties.
-  stepProperties: stepPropertiesOf(replayed.settings).map((property) => ({
-    ...property,
-    appliesTo: (step) => setupOf(step.world) === replayed && property.appliesTo(step),
-  })),
-  timed: timedOf(replayed.settings),
+  checks,
   soak,
   messageChecks: {},
   fairness: { retransmits: true },
@@ -68,8 +69,7 @@ export const model = defineModel({
   refine,
   refineAlso,
   run: {
-    protocol: () =>
-      registered({ ...replayed, settings: { ...replayed.settings, ...defaultTuning } }),
+    protocol: () => cluster({ ...replayed, settings: { ...replayed.settings, ...defaultTuning } }),
     workload: workload(Number.POSITIVE_INFINITY),
     status: (state: Process | object) =>
       'cache' in state ? `has ${state.cache.links.size} entries` : '',

@@ -10,4 +10,20 @@ export const recorded = {
     "MCFreshnessJitter.cfg": [340, 1030, 12],
     "MCLocalCache.cfg": [679, 3703, 11],
   },
+  costs: {
+    "messagesPerOperation": 3.87,
+    "messagesPerOperationWithFault": 3.48,
+    "bytesPerOperation": 224,
+    "bytesPerOperationWithFault": 209,
+    "messagesPerTickInOutage": 2.72,
+  },
+  mutants: {
+    "a load from before an invalidation is stored": 8,
+    "a write from before an invalidation is stored": 5,
+    "a failure is cached with the full TTL": 1,
+    "a lifetime counts from the arrival of the row": 1,
+    "write-back reports a write as durable": 32,
+    "every write postpones the flush": 66,
+    "lifetimes are measured on the wall clock": 1,
+  },
 };

@@ -9,6 +9,7 @@ import {
   type RefineScopeDefinition,
   timeOf,
   type World,
+  withSetup,
 } from 'lockstep/model';
 import { localCache } from '../../impl/local-cache/local-cache.ts';
 import type { Message, Operation } from '../../impl/local-cache/message.ts';
@@ -16,7 +17,7 @@ import type { CacheSettings, Tuning } from '../../impl/local-cache/options.ts';
 import { fire, withManualTimers } from '../lib/manual-timers.ts';
 import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { processIn, trafficOf, writesElsewhere } from './mapping.ts';
-import { database, registered, replayed, watched } from './scopes.ts';
+import { database, replayed, watched } from './scopes.ts';
 
 /** The constants of the configurations, with the defaults that they share. */
 const defaults = {
@@ -106,7 +107,7 @@ function scope(
   };
   return {
     config: `MCLocalCacheRefine${name}.cfg`,
-    protocol: registered({ settings, keys: bounds.keys }, alone(settings)),
+    protocol: withSetup(alone(settings), { settings, keys: bounds.keys }),
     options: { network: 'set' },
     workload: workload(bounds),
     faults: bounds.crashesMax > 0 ? ['crash'] : [],

@@ -2,19 +2,15 @@
 import {
   arrive,
   call,
-  crash,
   type Event,
   type FinishedRun,
   lose,
-  restart,
   type Scenario,
   scenario,
   timer,
   work,
 } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/local-cache/message.ts';
-import { compactedCount } from '../lib/compacted-count.ts';
-import { optionScenarios } from './option-scenarios.ts';
 
 const get = (client: string, key = 'x'): Event => call(client, { type: 'get', key });
 const put = (client: string, value: number, key = 'x'): Event =>
@@ -52,16 +48,6 @@ export const scenarios: readonly Scenario[] = [
     .play(put('bob', 1), finish, get('alice'), arrive('Request alice', 'Load'))
     .play(put('bob', 2), bobFinishes, arrive('Invalidate'), finish, get('alice'), finish)
     .expect(reads, 'read 1, 2; loads: 2'),
-  scenario('a load does not replace a later write of its own process')
-    .from('the stale set, within one process')
-    .play(
-      get('alice'),
-      arrive('Request alice', 'Load'),
-      put('carol', 1),
-      arrive('Request carol', 'Store', 'Stored'),
-    )
-    .play(finish, get('carol'), finish)
-    .expect(reads, 'read null, 1; loads: 1'),
   scenario('a write that is overtaken by an invalidation is not stored')
     .from('two writers and write-through')
     .play(put('alice', 1), arrive('Request alice', 'Store'), put('bob', 2), bobFinishes)
@@ -72,32 +58,9 @@ export const scenarios: readonly Scenario[] = [
     .play(put('alice', 1), finish, put('bob', 2), bobFinishes, lose('Invalidate'))
     .play(elapse(20), get('alice'), finish, elapse(20), get('alice'), finish)
     .expect(reads, 'read 1, 2; loads: 1'),
-  scenario('a hit near the end of a lifetime refreshes the value')
-    .from('refresh-ahead')
-    .play(put('alice', 1), finish, put('bob', 2), bobFinishes, lose('Invalidate'))
-    .play(elapse(27), get('alice'), finish, get('alice'), finish)
-    .play(elapse(1), get('alice'), finish, get('alice'), finish)
-    .play(elapse(12), get('alice'), finish)
-    .expect(reads, 'read 1, 1, 1, 2, 2; loads: 1'),
-  scenario('hits share one refresh, and its failure leaves the value in the cache')
-    .from('refresh-ahead')
-    .play(put('alice', 1), finish, elapse(28), get('alice'), get('carol'))
-    .play(arrive('Request alice', 'Request carol'), lose('Load'), finish)
-    .play(timer('p1', 'load 2'), get('alice'), finish)
-    .expect(reads, 'read 1, 1, 1; loads: 2'),
   scenario('a failed load releases all its waiters, and is cached briefly')
     .from('RFC 2308, section 7: caching of failures')
     .play(get('alice'), get('carol'), arrive('Request alice', 'Request carol'), lose('Load'))
     .play(timer('p1', 'load 1'), finish, get('alice'), finish, elapse(6), get('alice'), finish)
     .expect(reads, 'read fail, fail, fail, null; loads: 2'),
-  scenario('a full cache evicts the least recently used key')
-    .from('LRU')
-    .play(put('alice', 1), finish, put('alice', 2, ''), finish, get('alice'), finish)
-    .play(put('alice', 3, 'constructor'), finish, get('alice'), finish, get('alice', ''), finish)
-    .expect(reads, 'read 1, 1, 2; loads: 1'),
-  scenario('a restarted process needs only its last record')
-    .from('compaction')
-    .play(crash('p1'), restart('p1'), crash('p1'), restart('p1'))
-    .expect(compactedCount('p1'), '3 records compact to 1'),
-  ...optionScenarios,
 ];

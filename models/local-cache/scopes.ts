@@ -6,15 +6,13 @@ import {
   type NodeId,
   type Protocol,
   similarNames,
-  type World,
+  withSetup,
 } from 'lockstep/model';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import { localCache } from '../../impl/local-cache/local-cache.ts';
 import type { Message } from '../../impl/local-cache/message.ts';
 import { type CacheSettings, policies, type Tuning } from '../../impl/local-cache/options.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';
-import { stepPropertiesOf } from './properties.ts';
-import { timedOf } from './timed.ts';
 
 export const database = 'db';
 
@@ -55,15 +53,9 @@ export const link = (_source: NodeId, _dest: NodeId, type: string): LinkAssumpti
   duplicating: type !== 'Request' && type !== 'Reply',
 });
 
-const known = new WeakMap<Protocol, Setup>();
-
-/** Lets the mapping, the workload and the condition find the setup of a world. */
-export function registered(
-  setup: Setup,
-  protocol: Protocol = localCache(setup.settings),
-): Protocol {
-  known.set(protocol, setup);
-  return protocol;
+/** The mapping, the workload and the checks find the setup of a run on its protocol. */
+export function cluster(setup: Setup): Protocol {
+  return withSetup(localCache(setup.settings), setup);
 }
 
 /** A process with the history variable `notices` of the specification. */
@@ -76,7 +68,7 @@ function noticesIn(message: Message): number {
 
 /** The protocol of random histories, in which the watched process counts the invalidations that reach it. */
 export function counting(setup: Setup): Protocol {
-  const protocol: Protocol = localCache(setup.settings);
+  const protocol = cluster(setup);
   const program = protocol.program(watched);
   const own: typeof program = {
     ...program,
@@ -87,14 +79,7 @@ export function counting(setup: Setup): Protocol {
       return { state: { ...(step?.state ?? before), notices }, effects: step?.effects ?? [] };
     },
   };
-  return registered(setup, {
-    ...protocol,
-    program: (node) => (node === watched ? own : protocol.program(node)),
-  });
-}
-
-export function setupOf({ protocol }: World): Setup {
-  return known.get(protocol) ?? replayed;
+  return { ...protocol, program: (node) => (node === watched ? own : protocol.program(node)) };
 }
 
 export const drawTuning = (fc: FastCheck) =>
@@ -125,8 +110,6 @@ export const settings = defineSettings({
     const keys = drawn.toSorted();
     return {
       protocol: counting({ settings: own, keys }),
-      stepProperties: stepPropertiesOf(own),
-      timed: timedOf(own),
       survives: processes.map((node) => [node]),
       constants: {
         Key: new Set(keys.map((_, at) => at + 1)),

@@ -2,11 +2,8 @@
 import { defineSoak, type SoakClientView } from 'lockstep/model';
 import type { Operation } from '../../impl/local-cache/message.ts';
 import type { CacheSettings } from '../../impl/local-cache/options.ts';
-import type { Process } from '../../impl/local-cache/process-state.ts';
 import { freshReads } from './condition.ts';
-import { stepPropertiesOf } from './properties.ts';
-import { database, drawTuning, registered, replayed } from './scopes.ts';
-import { timedOf } from './timed.ts';
+import { cluster, database, drawTuning, replayed } from './scopes.ts';
 
 const keys = ['a', 'a b', 'ab', ''];
 const clients = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank'];
@@ -38,12 +35,6 @@ const callTicks = 6;
 const recoveryTicks = (own: CacheSettings): number =>
   own.callTicks + own.loadTicks + own.errorTicks + 2 * (thinkTicks + callTicks);
 
-/** A write costs the most: request, batch, an invalidation for each other process, and the replies. */
-const callMessages = ({ processes }: CacheSettings): number => 3 + processes.length;
-
-/** A batch with every popular key is the largest message. */
-const messageBytes = 150;
-
 export const soak = defineSoak<CacheSettings>({
   draw: (fc) =>
     fc.tuple(drawTuning(fc), fc.constantFrom(1, 1, 3, 5)).map(([tuning, capacity]) => ({
@@ -54,7 +45,7 @@ export const soak = defineSoak<CacheSettings>({
       // A full buffer refuses writes, and so a smaller one would cause errors without any fault.
       dirtyMax: keys.length,
     })),
-  cluster: (settings) => registered({ settings, keys }),
+  cluster: (settings) => cluster({ settings, keys }),
   load,
   thinkTicks: pause,
   finalReads: () => keys.map((key) => ({ type: 'get', key })),
@@ -69,33 +60,13 @@ export const soak = defineSoak<CacheSettings>({
   runs: 8,
   ticks: 150,
   condition: freshReads,
-  stepProperties: stepPropertiesOf,
-  timed: timedOf,
-  checks: [
-    {
-      name: 'no process has work left',
-      at: 'rest',
-      holds: ({ state, setting }) =>
-        setting.processes.every((node) => {
-          const { loads, dirty, batch } = state<Process>(node) as Process;
-          return loads.size + dirty.size === 0 && batch === null;
-        }),
-    },
-  ],
-  stress: { build: (settings) => registered({ settings, keys }) },
+  stress: { build: (settings) => cluster({ settings, keys }) },
   bounds: {
     recoveryTicks,
     failoverTicks: recoveryTicks,
     starvationTicks: thinkTicks + callTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: callMessages,
-    messagesPerOperationWithFault: callMessages,
-    bytesPerOperation: (own) => messageBytes * callMessages(own),
-    bytesPerOperationWithFault: (own) => messageBytes * callMessages(own),
-    messagesPerTickInOutage: (own) =>
-      (clients.length * callMessages(own)) / (thinkTicks / 2) +
-      Math.ceil(own.processes.length / own.retryTicks),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

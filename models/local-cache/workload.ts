@@ -1,11 +1,11 @@
 /** Clients use every operation, mostly on the same key at the same time. Every write has a value of its own. */
-import { call, type Event, freeClients, openOperations, type World } from 'lockstep/model';
+import { call, type Event, freeClients, openOperations, setupOf, type World } from 'lockstep/model';
 import type { Operation } from '../../impl/local-cache/message.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';
-import { setupOf } from './scopes.ts';
+import type { Setup } from './scopes.ts';
 
 function operationsIn(world: World): readonly Operation[] {
-  const { keys } = setupOf(world);
+  const { keys } = setupOf<Setup>(world);
   const { length } = world.history;
   const key = keys[(length >> 2) % keys.length] as string;
   const other = keys[length % keys.length] as string;
@@ -34,7 +34,7 @@ export function workload(callsMax: number): (world: World) => readonly Event[] {
 export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer: EveryWaiterReleasedProp`;
-  for (const node of setupOf(world).settings.processes) {
+  for (const node of setupOf<Setup>(world).settings.processes) {
     const process = world.nodes.get(node)?.state as Process | undefined;
     if (process === undefined) continue;
     if (process.loads.size > 0) return `${node} still loads: EveryWaiterReleasedProp`;

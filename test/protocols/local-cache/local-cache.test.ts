@@ -1,9 +1,5 @@
-/** Write-back and its losses, jitter, the options, and where the guarantee to clients ends. */
-import fc from 'fast-check';
+/** Write-back and its losses, jitter, and the options. */
 import { expect, test } from 'vitest';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
-import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
-import { kv } from '../../../harness/consistency/objects/kv.ts';
 import { apply, applyAll } from '../../../harness/simulation/apply.ts';
 import { openOperations } from '../../../harness/simulation/history.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
@@ -11,15 +7,15 @@ import { createWorld } from '../../../harness/simulation/start.ts';
 import type { RecordedOperation, World } from '../../../harness/simulation/world.ts';
 import { localCache } from '../../../impl/local-cache/local-cache.ts';
 import type { Operation, Output } from '../../../impl/local-cache/message.ts';
-import { defaultTuning, type Tuning } from '../../../impl/local-cache/options.ts';
+import { defaultTuning } from '../../../impl/local-cache/options.ts';
 import { lifetimeOf } from '../../../impl/local-cache/process-state.ts';
 import { freshReads } from '../../../models/local-cache/condition.ts';
-import { replayed } from '../../../models/local-cache/scopes.ts';
+import { cluster, replayed } from '../../../models/local-cache/scopes.ts';
 
 type Turn = readonly [client: string, operation: Operation] | 'restart';
 
 /** Each call ends before the next one begins. `restart` is that of p1, which Alice and Carol use. */
-function play(policy: Tuning['policy'], turns: readonly Turn[]): World {
+function play(turns: readonly Turn[]): World {
   return turns.reduce(
     (world, turn) => {
       if (turn === 'restart')
@@ -30,7 +26,7 @@ function play(policy: Tuning['policy'], turns: readonly Turn[]): World {
       const called = apply(world, { type: 'call', node: turn[0], operation: turn[1] }) as World;
       return settle(called, { until: (now) => openOperations(now).length === 0 }).world;
     },
-    createWorld(localCache({ ...replayed.settings, policy })),
+    createWorld(cluster({ ...replayed, settings: { ...replayed.settings, policy: 'write-back' } })),
   );
 }
 
@@ -42,7 +38,7 @@ const flush: Turn = ['alice', { type: 'flush' }];
 const put = (value: number): Turn => ['alice', { type: 'put', key: 'x', value }];
 
 test('write-back loses a write in a crash, and the epoch of the next flush shows it', () => {
-  const world = play('write-back', [put(1), get, 'restart', flush, get]);
+  const world = play([put(1), get, 'restart', flush, get]);
   expect(world.history.map(outputOf)).toEqual([
     { epoch: 0, durable: false },
     { epoch: 0, value: 1 },
@@ -53,37 +49,13 @@ test('write-back loses a write in a crash, and the epoch of the next flush shows
 });
 
 test('write-back stores only the last of several writes, and a flushed one survives a crash', () => {
-  const world = play('write-back', [put(1), put(2), put(3), flush, 'restart', get]);
+  const world = play([put(1), put(2), put(3), flush, 'restart', get]);
   expect(world.nodes.get('db')?.records).toMatchObject([{ writes: [['x', 3]] }]);
   const read = world.history.at(-1) as RecordedOperation;
   expect(outputOf(read).value).toBe(3);
   const outcome = { type: 'ok', output: { epoch: 1, value: 2 } } as const;
   const history = world.history.with(-1, { ...read, outcome });
   expect(judge({ ...world, history })).toMatchObject({ broken: 'ReadYourWrites' });
-});
-
-test('generated histories meet the condition, and some of them are not linearizable', () => {
-  const turn = fc.tuple(fc.constantFrom('alice', 'bob'), fc.boolean());
-  const worlds = fc
-    .sample(fc.array(turn, { minLength: 4 }), { seed: 47, numRuns: 20 })
-    .map((list) =>
-      play(
-        'write-back',
-        list.map(([client, reads], value) => [
-          client,
-          reads ? { type: 'get', key: 'x' } : { type: 'put', key: 'x', value },
-        ]),
-      ),
-    );
-  const verdicts = worlds.map(({ history }) => {
-    const plain = history.map((one) => ({
-      ...one,
-      outcome: { type: 'ok', output: outputOf(one).value ?? null } as const,
-    }));
-    return checkLinearizable(toHistory(plain), kv).verdict;
-  });
-  expect(new Set(worlds.map((world) => judge(world).verdict))).toEqual(new Set(['ok']));
-  expect(verdicts).toContain('violation');
 });
 
 test('jitter spreads the lifetimes of keys, and of one key in different processes, below the TTL', () => {

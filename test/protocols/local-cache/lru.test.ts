@@ -1,9 +1,10 @@
 /** The store against the package lru-cache, and the number of hash table accesses that an operation takes. */
+
 import fc from 'fast-check';
 import { LRUCache } from 'lru-cache';
 import { expect, test, vi } from 'vitest';
 import { emptyLru, insert, type Lru, peek, remove, touch } from '../../../impl/local-cache/lru.ts';
-import { entriesOf } from '../../../models/local-cache/properties.ts';
+import { entriesOf } from '../../../models/local-cache/mapping.ts';
 
 test.each([1, 2, 5, 40])(
   'with a capacity of %i, results and order are those of lru-cache',

@@ -17,10 +17,9 @@ import type { Segment } from '../../impl/tcp/segment.ts';
 import { tcp } from '../../impl/tcp/tcp.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 import { cached } from '../lib/cached.ts';
-import { verdictOn } from './arrival-rules.ts';
 import { connectionOf } from './mapping.ts';
 import { setting } from './scopes.ts';
-import { gap, sizeOf } from './steps.ts';
+import { gap, sizeOf, verdictOn } from './steps.ts';
 import { abort, close, connect, hostOf, listen, write } from './workload.ts';
 
 const spec = defineSignature({

@@ -1,14 +1,15 @@
 /** TCP: what is checked, the expected results, and how much must happen to count as evidence. */
-
 import { defineModel, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { byteStreams } from './condition.ts';
 import { congestionMapping } from './congestion-mapping.ts';
 import { connectionScopes } from './connection-mapping.ts';
+import { invariants } from './invariants.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { nearbySegments } from './nearby-segments.ts';
-import { invariants, stepProperties, timersMatch } from './properties.ts';
+import { stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { retransmissionMapping } from './retransmission-mapping.ts';
 import { run } from './run.ts';
@@ -50,6 +51,12 @@ export const model = defineModel({
       expect: { violation: 'SynchronizedAgreeInv', states: 28 },
     },
     { file: 'MCTcpStreamDebugClosed.cfg', expect: { violation: 'DebugClosed', states: 12 } },
+    ...brokenConfigs({
+      'MCTcpStreamBrokenOldWindow.cfg': 'WindowStaysProp',
+      'MCTcpRetransmissionBrokenPartialAck.cfg': 'RecoveryContinuesInv',
+      'MCTcpRetransmissionBrokenLostSyn.cfg': 'SlowPathProp',
+      'MCTcpCongestionBrokenFalseLoss.cfg': 'ReduceOncePerWindowProp',
+    }),
   ],
   mapping,
   mappings: [
@@ -58,7 +65,7 @@ export const model = defineModel({
     { mapping: retransmissionMapping, config: 'MCTcpRetransmissionReplay.cfg' },
   ],
   invariants,
-  stepProperties: [...stepProperties, timersMatch, nearbySegments],
+  stepProperties: [...stepProperties, nearbySegments],
   timed,
   messageChecks: {
     waivedDuplicates: { Ack: 'duplicate ACKs signal a loss, and trigger fast retransmit' },

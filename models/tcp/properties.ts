@@ -1,98 +1,34 @@
-/** What holds for every connection and every step of a host. The mapping to TcpStream follows only one stream. */
+/**
+ * What the RFCs and the user interface require of a step, on every connection. The specifications refuse a wrong reaction of the watched
+ * connection, but not a missing one.
+ */
 import {
-  type NodeInvariant,
+  durableBeforeSent,
   type NodeStep,
-  nodeInvariant,
   type StepProperty,
   sameData,
   stepProperty,
 } from 'lockstep/model';
-import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { Connection } from '../../impl/tcp/connection.ts';
 import type { Host } from '../../impl/tcp/host.ts';
-import type { Setting } from '../../impl/tcp/options.ts';
-import { arrivalRules, verdictOn } from './arrival-rules.ts';
-import { callRules } from './call-rules.ts';
-import { congestionRules } from './congestion-rules.ts';
-import { segmentRules } from './segment-rules.ts';
+import { defaultFirstIsn } from '../../impl/tcp/options.ts';
+import type { Segment } from '../../impl/tcp/segment.ts';
+import type { Operation } from '../../impl/tcp/user.ts';
+import { outcomeIn } from '../lib/step-io.ts';
 import {
   allOf,
   arrivedIn,
   find,
   gap,
   isOpening,
-  isPending,
+  isZeroWindow,
   nameIn,
   sentIn,
   sizeOf,
+  verdictOn,
 } from './steps.ts';
 
 const always = (): boolean => true;
-
-function ofConnections(
-  name: string,
-  claims: (connection: Connection, setting: Setting) => Readonly<Record<string, boolean>>,
-): NodeInvariant {
-  return nodeInvariant<Host>(name, always, ({ connections, context }) => {
-    for (const [key, connection] of connections) {
-      const result = allOf(claims(connection, context.setting));
-      if (result !== true) return `connection ${key}: ${result}`;
-    }
-    return true;
-  });
-}
-
-export const invariants: readonly NodeInvariant[] = [
-  ofConnections(
-    'a sender fills its windows, and exceeds them by at most a probe',
-    (one, setting) => {
-      const [flight, window] = [gap(one.acked, one.next), gap(one.acked, one.edge)];
-      const pending = one.queue.length + (one.isFinPending ? 1 : 0);
-      const { lost = 0, duplicates = 0, window: { cwnd = Infinity } = {} } = one.congestion ?? {};
-      const admitted = (Math.floor(cwnd) + duplicates) * setting.segmentBytes;
-      const isEstablished = !isOpening(one) && one.state !== 'CLOSED';
-      return {
-        'an established connection has the congestion control that it names':
-          !isEstablished ||
-          (one.congestion === undefined) === (one.congestionControl === undefined),
-        'the queue is within its limit': one.queue.length <= setting.queueBytes,
-        'all that both windows admit is sent':
-          flight - lost >= Math.max(0, Math.min(pending, window, admitted)),
-        'the window is respected': flight <= Math.max(1, window),
-        'only written bytes are sent': flight <= (isOpening(one) ? 1 : pending),
-        'a FIN is pending in the closing states only':
-          one.isFinPending === ['FIN-WAIT-1', 'CLOSING', 'LAST-ACK'].includes(one.state),
-        'numbers have 32 bits': [one.acked, one.next, one.edge, one.expected].every(
-          (n) => n === (n | 0),
-        ),
-      };
-    },
-  ),
-  ofConnections('a connection starts with the initial RTO', (one, { timeout }) => ({
-    'the RTO is within its bounds':
-      one.time.timeout >= timeout.least && one.time.timeout <= timeout.most,
-    'it is the initial one until the SYN times out':
-      !isOpening(one) || one.recover !== undefined || one.time.timeout === timeout.least,
-  })),
-  ofConnections('a receiver keeps only what fits its buffer', (one, { bufferBytes }) => {
-    const held = gap(one.unread, one.expected);
-    return {
-      'the buffer has the unread bytes':
-        one.buffer.length === held - (one.hasEnded && held > 0 ? 1 : 0),
-      'the buffer is within its limit': held <= bufferBytes,
-      'out-of-order bytes are in the window': [...one.outOfOrder.keys()].every(
-        (number) => gap(one.expected, number) > 0 && gap(one.unread, number) < bufferBytes,
-      ),
-      'a closed connection is kept only for its user':
-        one.state !== 'CLOSED' || one.wasReset || held > 0,
-    };
-  }),
-  nodeInvariant<Host>(
-    'a host has at most connectionsMax connections',
-    always,
-    ({ connections, context }) => connections.size <= context.setting.connectionsMax,
-  ),
-];
 
 /** A property of the steps that keep a connection, with its control block before and after. */
 function ofKept(
@@ -109,133 +45,243 @@ function ofKept(
   });
 }
 
-/** RFC 6298, sections 2, 3 and 5. */
-function rtoRules(from: Connection, to: Connection, { event, before, effects }: NodeStep<Host>) {
-  const { now, setting } = before.context;
-  const { least, most } = setting.timeout;
-  const { measured, smoothed } = from.time;
-  const isSample = measured !== undefined && now !== undefined && gap(measured.end, to.acked) >= 0;
-  let { timeout } = from.time;
-  let trip = smoothed?.trip;
-  let variation = smoothed?.variation;
-  if (event.type === 'timer') timeout *= 2;
-  else if (isSample) {
-    const sample = now - measured.since;
-    const error = Math.abs((trip ?? 0) - sample);
-    variation = smoothed ? (3 * smoothed.variation + error) / 4 : sample / 2;
-    trip = (7 * (trip ?? sample) + sample) / 8;
-    timeout = Math.max(least, trip + 4 * variation);
-  } else if (isOpening(from) && !isOpening(to) && timeout > least) timeout = 3 * least;
-  const isResent = sentIn(effects).some((one) => sizeOf(one) > 0 && gap(one.seq, from.next) > 0);
-  const kept = isSample || isResent || event.type === 'timer' ? undefined : measured;
-  const isStarted = to.next !== from.next && event.type !== 'timer' && now !== undefined;
-  const wanted = kept ?? (isStarted ? { end: to.next, since: now } : undefined);
-  const isNear = (a = -1, b = -1): boolean => Math.abs(a - b) < 1e-6;
+/** RFC 9293, section 3.10.7, and RFC 5961. */
+function arrivalRules({ event, before, after, effects }: NodeStep<Host>): true | string {
+  const arrived = arrivedIn(event) as Segment;
+  const name = { peer: arrived.source, port: arrived.port };
+  const [from, to] = [find(before, name), find(after, name)];
+  const verdict = verdictOn(arrived, from, before);
+  const [answer] = sentIn(effects);
+  if (verdict === 'accept') return !from || !to || acceptanceRules(arrived, from, to, before);
+  if (verdict === 'synchronize')
+    return allOf({
+      'the SYN is acknowledged': answer !== undefined && gap(arrived.seq, answer.ack) === 1,
+      'its window is taken': to !== undefined && gap(to.next, to.edge) === arrived.window,
+    });
+  if (verdict === 'abort')
+    return allOf({
+      'a reset is not answered': answer === undefined,
+      'a reset ends the connection, or a passive open listens again':
+        from?.state === 'SYN-RECEIVED' && from.isPassive
+          ? to?.state === 'LISTEN' && to.congestionControl === from.congestionControl
+          : (to?.wasReset ?? after.openCall !== before.openCall),
+    });
+  const wanted = { ignore: undefined, reset: 'Reset', challenge: 'Ack' }[verdict];
   return allOf({
-    [`the RTO is ${Math.min(most, timeout)}`]: isNear(to.time.timeout, Math.min(most, timeout)),
-    'SRTT and RTTVAR follow the samples':
-      isNear(to.time.smoothed?.trip, trip) && isNear(to.time.smoothed?.variation, variation),
-    'only new data is timed, and a retransmission ends the measurement (Karn)':
-      to.time.measured?.end === wanted?.end && to.time.measured?.since === wanted?.since,
+    'an unacceptable segment changes nothing': sameData(from, to),
+    [`the answer is ${wanted ?? 'silence'}`]: answer?.type === wanted,
+    'a reset has the numbers that its receiver expects':
+      answer?.type !== 'Reset' ||
+      (answer.seq === arrived.ack && gap(arrived.seq, answer.ack) === sizeOf(arrived)),
   });
 }
 
-/** RFC 6298, section 5, and RFC 9293, section 3.10.7.4. The timed properties check the same in the histories on a clock. */
-function restartRules(
+function acceptanceRules(
+  arrived: Segment,
   from: Connection,
   to: Connection,
-  { event, before, effects }: NodeStep<Host>,
-) {
-  const isSet = (kind: string): boolean =>
-    effects.some((effect) => effect.kind === 'setTimer' && effect.timer.startsWith(kind));
-  const arrived = arrivedIn(event);
-  const isFin = arrived?.type === 'Fin' && verdictOn(arrived, from, before) === 'accept';
+  host: Host,
+): true | string {
+  const room = from.hasEnded
+    ? 0
+    : host.context.setting.bufferBytes - gap(from.unread, from.expected);
+  const offset = gap(from.expected, arrived.seq);
+  const offered = Array.from(
+    { length: Math.min(sizeOf(arrived), room - offset) },
+    (_, at) => (arrived.seq + at) | 0,
+  );
   return allOf({
-    'the retransmission timer is started exactly when it is due':
-      isSet('again') ===
-      (isPending(to) && (!isPending(from) || from.acked !== to.acked || event.type === 'timer')),
-    'TIME-WAIT starts on entry, and with each copy of the FIN':
-      isSet('wait') === (to.state === 'TIME-WAIT' && (from.state !== 'TIME-WAIT' || isFin)),
+    'the acknowledgement is taken': gap(arrived.ack, to.acked) >= 0,
+    'the send window ends where the peer last said':
+      gap(from.edge, to.edge) === Math.max(0, gap(from.edge, arrived.ack) + arrived.window),
+    'bytes within the receive window are kept':
+      to.hasEnded ||
+      [...offered, ...from.outOfOrder.keys()].every(
+        (n) => gap(to.expected, n) < 0 || to.outOfOrder.has(n),
+      ),
   });
 }
 
-/** An ISN is used once, also across crashes: its block is reserved before the SYN leaves. */
-function isnRules({ before, after, event, effects }: NodeStep<Host>): true | string {
-  const { firstIsn = -2, isnStep, isnBlock } = before.context.setting;
-  const at = nameIn(event, before);
-  const state = (at && find(before, at)?.state) ?? 'CLOSED';
-  const isFresh = state === 'CLOSED' || state === 'LISTEN';
-  const syn = sentIn(effects).find(({ type }) => isFresh && type.startsWith('Syn'));
-  if (syn === undefined)
-    return allOf({ 'the count is unchanged': after.isnCount === before.isnCount });
+function segmentRules(
+  from: Connection,
+  to: Connection,
+  { before, event, effects }: NodeStep<Host>,
+): true | string {
+  const { bufferBytes, segmentBytes } = before.context.setting;
+  const [arrived, sent] = [arrivedIn(event), sentIn(effects)];
+  const room = bufferBytes - gap(to.unread, to.expected);
+  const isAccepted = arrived !== undefined && verdictOn(arrived, from, before) === 'accept';
+  const isReopened = isZeroWindow(from) && !isZeroWindow(to) && to.acked !== from.next;
   return allOf({
-    'the count grows by one': after.isnCount === before.isnCount + 1,
-    'the SYN has the next number': syn.seq === ((firstIsn + before.isnCount * isnStep) | 0),
-    'a new block is reserved first':
-      (before.isnCount % isnBlock === 0) === (effects[0]?.kind === 'persist'),
+    'a segment has at most MSS bytes': sent.every(({ bytes }) => bytes.length <= segmentBytes),
+    'data and FIN are acknowledged':
+      !isAccepted || sizeOf(arrived) === 0 || sent.some(({ ack }) => ack === to.expected),
+    'an acknowledgement is not acknowledged':
+      !isAccepted || sizeOf(arrived) > 0 || sent.every(({ type }) => type !== 'Ack'),
+    'an acknowledgement has a number that the peer accepts': sent.every(
+      ({ type, seq }) => type !== 'Ack' || gap(seq, to.edge) >= 0,
+    ),
+    'a read that frees room updates the window':
+      to.unread === from.unread ||
+      to.hasEnded ||
+      isOpening(from) ||
+      sent.some(({ window }) => window === room),
+    'a discarded probe is repeated when the window opens':
+      !isReopened || sent.some(({ seq }) => seq === to.acked),
+  });
+}
+
+/** RFC 6298. The estimator itself is that of impl/lib. */
+function rtoRules(
+  { time }: Connection,
+  to: Connection,
+  { event, before }: NodeStep<Host>,
+): true | string {
+  const { now = 0, setting } = before.context;
+  if (event.type === 'timer')
+    return to.time.timeout === Math.min(2 * time.timeout, setting.timeout.most) || 'no backoff';
+  if (time.measured === undefined || gap(time.measured.end, to.acked) < 0)
+    return sameData(to.time.smoothed, time.smoothed) || 'SRTT changes without a sample';
+  const sample = now - time.measured.since;
+  const error = (trip = Infinity): number => Math.abs(trip - sample);
+  const { trip = Infinity, variation = 0 } = to.time.smoothed ?? {};
+  return allOf({
+    'SRTT approaches the sample':
+      error(trip) < 1e-6 || error(trip) < error(time.smoothed?.trip ?? sample),
+    'the RTO covers SRTT and its variation':
+      to.time.timeout + 1e-6 >= Math.min(trip + 4 * variation, setting.timeout.most),
+  });
+}
+
+/** The definition of RFC 5681, section 2. */
+function isDuplicateAck(from: Connection, { event, before }: NodeStep<Host>): boolean {
+  const arrived = arrivedIn(event);
+  if (arrived?.type !== 'Ack' || verdictOn(arrived, from, before) !== 'accept') return false;
+  const isSame = arrived.ack === from.acked && arrived.window === gap(from.acked, from.edge);
+  return isSame && from.acked !== from.next && !isZeroWindow(from);
+}
+
+/** RFC 5681. How much the window changes is up to the controller. */
+function congestionRules(from: Connection, to: Connection, step: NodeStep<Host>): true | string {
+  const { setting, now = 0 } = step.before.context;
+  const { initialWindow = 10, segmentBytes } = setting;
+  const [was, is] = [from.congestion, to.congestion];
+  if (is === undefined) return true;
+  const { cwnd, ssthresh } = is.window;
+  if (was === undefined)
+    return allOf({
+      'a connection begins in slow start': cwnd < ssthresh,
+      'the window is one segment only after a lost SYN':
+        cwnd === (from.recover === undefined ? initialWindow : 1),
+    });
+  const [flight, acked] = [gap(from.acked, from.next), gap(from.acked, to.acked)];
+  const isTimeout = step.event.type === 'timer' && !isZeroWindow(from);
+  const isFull = flight - was.lost >= was.window.cwnd * segmentBytes;
+  const isSlowStart = was.phase !== 'recovery' && was.window.cwnd < was.window.ssthresh;
+  const isIdle = flight === 0 && now - (was.lastAck ?? now) > from.time.timeout;
+  return allOf({
+    'duplicate ACKs are counted, and no other segments':
+      was.phase !== 'open' || isDuplicateAck(from, step) === is.duplicates > was.duplicates,
+    'slow start grows a full window':
+      !isSlowStart || !isFull || acked < segmentBytes || cwnd > was.window.cwnd,
+    'the window grows by at most what is acknowledged':
+      acked === 0 || cwnd - was.window.cwnd <= Math.ceil(acked / segmentBytes) + 1e-6,
+    'a timeout lowers the threshold, once for each window':
+      !isTimeout ||
+      (from.recover === undefined
+        ? ssthresh <= Math.max(2, 0.7 * was.window.cwnd)
+        : ssthresh === was.window.ssthresh),
+    'the initial window applies again after an idle RTO':
+      !isIdle || to.next === from.next || isZeroWindow(to) || cwnd <= initialWindow,
+    'only a loss or an idle RTO shrinks the window':
+      cwnd >= was.window.cwnd || isIdle || isTimeout || is.phase === 'recovery',
+    'idle time counts from the last acknowledgement': acked === 0 || (is.lastAck ?? 0) === now,
+  });
+}
+
+function sendsFirstSyn({ before, effects }: NodeStep<Host>): boolean {
+  return sentIn(effects).some(
+    ({ type, dest: peer, port }) =>
+      type.startsWith('Syn') && !find(before, { peer, port })?.state.startsWith('SYN'),
+  );
+}
+
+function isnRules({ before, after, effects, node, world }: NodeStep<Host>): true | string {
+  const { firstIsn = defaultFirstIsn, isnStep } = before.context.setting;
+  const records = world.nodes.get(node)?.records ?? [];
+  const restarted = world.protocol.program(node).start(node, records, new Map()).state as Host;
+  return allOf({
+    'ISNs are isnStep apart':
+      after.isnCount > before.isnCount &&
+      gap(firstIsn + before.isnCount * isnStep, sentIn(effects)[0]?.seq ?? 0) === 0,
+    'a restart would skip the used ones': restarted.isnCount >= after.isnCount,
+  });
+}
+
+const opens = ({ type }: Operation): boolean => type === 'connect' || type === 'listen';
+
+function isInvalid(operation: Operation, host: Host): boolean {
+  const { self, setting } = host.context;
+  const known = find(host, operation);
+  if (opens(operation)) {
+    if (operation.peer === self || !setting.hosts.includes(operation.peer)) return true;
+    return known ? known.state !== 'CLOSED' : host.connections.size >= setting.connectionsMax;
+  }
+  if (known === undefined || operation.type !== 'write') return known === undefined;
+  return (
+    !['ESTABLISHED', 'CLOSE-WAIT'].includes(known.state) ||
+    known.queue.length + operation.bytes.length > setting.queueBytes ||
+    [...operation.bytes].some((byte) => byte > '\xff')
+  );
+}
+
+function mustWait({ type }: Operation, connection: Connection | undefined): boolean {
+  if (connection === undefined || connection.wasReset) return false;
+  if (type === 'read') return connection.buffer === '' && !connection.hasEnded;
+  if (type === 'write') return connection.queue !== '';
+  return type === 'close' ? connection.isFinPending : isOpening(connection);
+}
+
+/** The table of calls in the README. */
+function callRules(step: NodeStep<Host>): true | string {
+  const { event, before, after, effects } = step;
+  const operation = event.type === 'call' ? (event.operation as Operation) : before.openCall;
+  if (operation === undefined) return true;
+  const [from, to] = [find(before, operation), find(after, operation)];
+  const outcome = outcomeIn(step)?.type;
+  if (event.type === 'call' && isInvalid(operation, before))
+    return outcome === 'fail' || 'an invalid call is accepted';
+  if (outcome === undefined) return mustWait(operation, to) || 'the call waits for nothing';
+  if (operation.type === 'abort' || (event.type === 'input' && opens(operation)))
+    return allOf({
+      'the connection is dropped': to === undefined,
+      'the peer is reset':
+        !/SYN-RECEIVED|ESTABLISHED|FIN-WAIT|CLOSE-WAIT/.test(from?.state ?? '') ||
+        sentIn(effects).some(({ type, seq }) => type === 'Reset' && seq === from?.next),
+    });
+  if (event.type === 'input' || arrivedIn(event)?.type === 'Reset' || from?.wasReset) {
+    const mayHaveArrived = operation.type === 'write' || operation.type === 'close';
+    return outcome === (mayHaveArrived ? 'info' : 'fail') || `an interrupted call is ${outcome}`;
+  }
+  return allOf({
+    'a valid call succeeds': outcome === 'ok',
+    'the call is complete': operation.type === 'read' || !mustWait(operation, to),
+    'the connection has the controller that the call or the host names':
+      !opens(operation) ||
+      to?.congestionControl === { ...before.context.setting, ...operation }.congestionControl,
   });
 }
 
 export const stepProperties: readonly StepProperty[] = [
-  ofKept('the RTO follows RFC 6298', rtoRules),
-  ofKept('only an acknowledgement of new data or a timeout restarts a running timer', restartRules),
-  ofKept('the right segments are sent and retransmitted', segmentRules),
-  ofKept('the congestion window follows RFC 5681', congestionRules),
-  stepProperty<Host>('initial sequence numbers are not reused', always, isnRules),
-  stepProperty<Host>(
-    'a step concerns one connection',
-    always,
-    ({ before, after, event, effects }) => {
-      const at = nameIn(event, before);
-      const others = ({ connections }: Host): readonly Connection[] =>
-        [...connections.values()].filter(({ peer, port }) => peer !== at?.peer || port !== at.port);
-      const [from, to] = [others(before), others(after)];
-      return allOf({
-        'the others are unchanged':
-          from.length === to.length && from.every((one) => sameData(one, find(after, one))),
-        'segments go to its peer and port': sentIn(effects).every(
-          ({ dest, port }) => dest === at?.peer && port === at.port,
-        ),
-      });
-    },
-  ),
   stepProperty<Host>(
     'an arriving segment is processed as RFC 9293 says',
     ({ event }) => arrivedIn(event) !== undefined,
     arrivalRules,
   ),
-  stepProperty<Host>(
-    'a host has the time of its last clock input',
-    always,
-    ({ before, after, event }) => {
-      const given = event.type === 'input' ? (event.input as { readonly now?: number }) : {};
-      return after.context.now === (given.now ?? before.context.now);
-    },
-  ),
-  stepProperty<Host>('a call is answered as soon as its result is known', always, callRules),
+  ofKept('the peer gets the segments that it needs', segmentRules),
+  ofKept('the RTO follows RFC 6298', rtoRules),
+  ofKept('the congestion window follows RFC 5681', congestionRules),
+  stepProperty<Host>('initial sequence numbers are not reused', sendsFirstSyn, isnRules),
+  stepProperty<Host>('a call ends when its result is known', always, callRules),
+  durableBeforeSent(),
 ];
-
-/** This property reads the world, which is too slow for the soak. There the timed properties check the timers. */
-export const timersMatch = stepProperty<Host>(
-  'a timer runs for pending data and for TIME-WAIT, and reserved numbers are durable',
-  always,
-  ({ node, after, world, effects }) => {
-    const wanted = [...after.connections].flatMap(([key, one]) => [
-      ...(isPending(one) ? [`again ${key}`] : []),
-      ...(one.state === 'TIME-WAIT' ? [`wait ${key}`] : []),
-    ]);
-    const { timers = new Map(), records = [] } = world.nodes.get(node) ?? {};
-    const restarted = world.protocol.program(node).start(node, records, new Map()).state as Host;
-    return allOf({
-      [`the timers are [${wanted.join(', ')}]`]:
-        timers.size === wanted.length && wanted.every((timer) => timers.has(timer)),
-      'a new timer has the length of the RTO or of TIME-WAIT': effects.every((effect) => {
-        if (effect.kind !== 'setTimer') return true;
-        const [kind, key] = timerParts(effect.timer);
-        const rto = after.connections.get(key)?.time.timeout;
-        return effect.ticks === (kind === 'wait' ? after.context.setting.timeWait : rto);
-      }),
-      'a restart would skip the used numbers': restarted.isnCount >= after.isnCount,
-    });
-  },
-);

@@ -10,4 +10,22 @@ export const recorded = {
     "MCTcpStream.cfg": [3294, 16115, 24],
     "MCTcpStreamLiveness.cfg": [1852, 13217, 21],
   },
+  costs: {
+    "messagesPerOperation": 71,
+    "messagesPerOperationWithFault": 56.9,
+    "bytesPerOperation": 4820,
+    "bytesPerOperationWithFault": 3860,
+    "messagesPerTickInOutage": 0.0859,
+    "messagesPerTickAtRest": 0.05,
+  },
+  mutants: {
+    "a two-way handshake": 1,
+    "TIME-WAIT is skipped": 15,
+    "a reset is accepted with any sequence number": 1,
+    "a zero window is never probed": 11,
+    "the highest received byte is acknowledged, despite a gap before it": 11,
+    "a retransmitted segment gives an RTT sample": 15,
+    "sequence numbers are compared without wrapping around": 42,
+    "the congestion window grows for every ACK, however few bytes it covers": 17,
+  },
 };

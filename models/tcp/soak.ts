@@ -67,13 +67,6 @@ function operator(view: SoakView): readonly Event[] {
 const recoveryTicks = ({ segments }: Drawn): number =>
   2 * timeout.most + segments * roundTrip + 2 * sessionTicks;
 
-/** Up to two windows, each segment with an acknowledgement and a window update; and the handshake and the close. */
-const messages = ({ segments }: Drawn): number => 3 * 2 * segments + 8;
-/** With losses, a window may be sent twice. */
-const messagesWithLoss = (drawn: Drawn): number => 2 * messages(drawn);
-/** The estimated size of the names and numbers in a segment. */
-const headerBytes = 80;
-
 const onlyWrites = { waived: 'only writes count as successes, so that the bounds are about data' };
 
 export const soak = defineSoak<Drawn>({
@@ -121,15 +114,6 @@ export const soak = defineSoak<Drawn>({
     recoveryTicks,
     failoverTicks: sessionTicks + 8 * timeout.most,
     starvationTicks: 2 * sessionTicks,
-    messagesPerOperation: messages,
-    messagesPerOperationWithFault: messagesWithLoss,
-    bytesPerOperation: (drawn) => messages(drawn) * (headerBytes + drawn.segmentBytes),
-    bytesPerOperationWithFault: (drawn) =>
-      messagesWithLoss(drawn) * (headerBytes + drawn.segmentBytes),
-    // Each host repeats one segment for each RTO, after one window and its acknowledgements.
-    messagesPerTickInOutage: ({ segments }) => 2 / timeout.least + (4 * segments) / sessionTicks,
-    // A zero-window probe and its answer for each RTO, if the reader has stopped.
-    messagesPerTickAtRest: 3 / timeout.most,
     openCallsAtRest: { waived: 'read, write and listen block when the user of the peer stops' },
     errorRate: onlyWrites,
     errorRateWithFault: onlyWrites,

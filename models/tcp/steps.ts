@@ -66,7 +66,7 @@ const unsent = ({ queue, isFinPending }: Connection): number =>
   queue.length + (isFinPending ? 1 : 0);
 
 /** The bytes that are in order once the segment is accepted. */
-export function reassembled(segment: Segment, { expected, outOfOrder }: Connection, room: number) {
+function reassembled(segment: Segment, { expected, outOfOrder }: Connection, room: number) {
   const items = segment.type === 'Fin' ? [''] : segment.bytes;
   const offset = gap(expected, segment.seq);
   let bytes = '';
@@ -83,4 +83,24 @@ export function reassembled(segment: Segment, { expected, outOfOrder }: Connecti
 export function allOf(claims: Readonly<Record<string, boolean>>): true | string {
   for (const claim in claims) if (!claims[claim]) return `it is false that ${claim}`;
   return true;
+}
+
+type Verdict = 'ignore' | 'reset' | 'challenge' | 'abort' | 'synchronize' | 'accept';
+
+/** How a host must treat a segment. */
+export function verdictOn(arrived: Segment, known: Connection | undefined, host: Host): Verdict {
+  const { type } = arrived;
+  if (known?.state === 'LISTEN' && type === 'Syn') return 'synchronize';
+  if (known === undefined || known.state === 'CLOSED' || known.state === 'LISTEN')
+    return type === 'Reset' ? 'ignore' : 'reset';
+  const { seq, ack } = classify(arrived, known, host.context.setting);
+  if (known.state === 'SYN-SENT') {
+    if (type === 'Reset') return ack === 'all' ? 'abort' : 'ignore';
+    if (type !== 'Syn' && ack !== 'all') return 'reset';
+    return type.startsWith('Syn') ? 'synchronize' : 'ignore';
+  }
+  if (type === 'Reset' && known.state === 'TIME-WAIT') return 'ignore';
+  if (type === 'Reset') return seq === 'next' ? 'abort' : 'challenge';
+  if (type !== 'Syn' && known.state === 'SYN-RECEIVED' && ack !== 'all') return 'reset';
+  return type === 'Syn' || seq === 'outside' || ack === 'unsent' ? 'challenge' : 'accept';
 }

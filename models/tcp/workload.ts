@@ -80,7 +80,7 @@ export const reusedIn = (third: string | undefined, port = 2): readonly SocketId
         { peer: third, port },
       ];
 
-/** The third host of a drawn setting makes calls. Carol, of the fixed scope, does so only in scenarios. */
+/** The third host of a drawn setting makes calls. Carol, of the fixed scope, makes none. */
 const endpointsOfNodes = cached(([, , third]: readonly string[]) =>
   endpointsOf(reusedIn(third === 'carol' ? undefined : third)),
 );

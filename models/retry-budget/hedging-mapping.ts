@@ -1,11 +1,17 @@
 /** The mapping to specs/retry-budget/Hedging.tla. It follows the last front until its first crash. */
-import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
+import {
+  type ActionOf,
+  defineSignature,
+  type MappingContext,
+  setupOf,
+  type World,
+} from 'lockstep/model';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { OpenCall } from '../../impl/retry-budget/front.ts';
 import { keyOf, type Message } from '../../impl/retry-budget/message.ts';
 import { cached } from '../lib/cached.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import { frontOf, lastPolicy, setupOf } from './scopes.ts';
+import { frontOf, lastPolicy, type Setup } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'Hedging',
@@ -64,7 +70,7 @@ export const hedgingMapping = spec.mapping({
       open: new Set(calls.map(({ body }) => body)),
       awaited: new Set(calls.flatMap((c) => c.awaited.map(({ number }) => byNumber.get(number)))),
       ...history,
-      budget: new Map(setupOf(world).servers.map((s) => [s, front?.budgets.get(s) ?? 0])),
+      budget: new Map(setupOf<Setup>(world).servers.map((s) => [s, front?.budgets.get(s) ?? 0])),
       crashed,
     };
   },
@@ -101,7 +107,7 @@ function frontActions(context: MappingContext): readonly Action[] {
     ? []
     : [['Close', call.body]];
   // Without a budget for a retry, Fail and TimeOut close the call themselves.
-  const setup = setupOf(before);
+  const setup = setupOf<Setup>(before);
   const canPay = (frontOf(before)?.budgets.get(call.to) ?? 0) >= lastPolicy(setup).retryCost;
   const rest = canPay && !setup.hasNoRetries ? close : [];
   if (call.awaited.some(({ number }) => number === response?.number))

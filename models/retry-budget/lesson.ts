@@ -1,8 +1,8 @@
 /** The picture of budgets, attempts and queues for the study site. */
-import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import { type Cell, type Lesson, setupOf, type Widget, type World } from 'lockstep/model';
 import type { OpenCall } from '../../impl/retry-budget/front.ts';
 import { charts } from './charts.ts';
-import { frontOf, lastPolicy, serverOf, setupOf } from './scopes.ts';
+import { frontOf, lastPolicy, type Setup, serverOf } from './scopes.ts';
 
 function attemptsOf({ attempts, awaited, dest: primary, body }: OpenCall): readonly Cell[] {
   return attempts.map(({ number, dest }, index) => {
@@ -13,7 +13,7 @@ function attemptsOf({ attempts, awaited, dest: primary, body }: OpenCall): reado
 }
 
 function picture(world: World): readonly Widget[] {
-  const setup = setupOf(world);
+  const setup = setupOf<Setup>(world);
   const { retryCost, budgetMax } = lastPolicy(setup);
   const front = frontOf(world);
   return [

@@ -7,6 +7,7 @@ import {
   defineSignature,
   type Event,
   type MappingContext,
+  setupOf,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -20,7 +21,7 @@ import {
   frontOf,
   inFlight,
   operationOf,
-  setupOf,
+  type Setup,
 } from './scopes.ts';
 
 const spec = defineSignature({
@@ -44,7 +45,7 @@ export const mapping = spec.mapping({
   abstraction: (world) => {
     const ofEach = <T>(names: readonly string[], value: (name: string) => T) =>
       new Map(names.map((name) => [name, value(name)]));
-    const [calls, servers] = [setupOf(world).calls, setupOf(world).servers];
+    const [calls, servers] = [setupOf<Setup>(world).calls, setupOf<Setup>(world).servers];
     const done = servers.flatMap((s) => doneBy(world, s));
     return {
       to: ofEach(calls, (c) => (operationOf(world, c)?.operation as Call)?.to ?? 'nobody'),
@@ -70,7 +71,7 @@ export const mapping = spec.mapping({
     crash(context) {
       const { node, before, after, effects } = context;
       if (node === 'front') return ['CrashFront'];
-      if (setupOf(after).servers.includes(node)) return dropped(context);
+      if (setupOf<Setup>(after).servers.includes(node)) return dropped(context);
       const isDone = node === 'edge' || effects.some(({ kind }) => kind === 'complete');
       return isDone ? stutter : upstreamActions(before, after);
     },
@@ -87,7 +88,7 @@ export const mapping = spec.mapping({
 function actionsOf(context: MappingContext, message?: Message): readonly Action[] {
   const { node, before, after } = context;
   if (node === 'front') return frontActions(context);
-  return setupOf(after).servers.includes(node)
+  return setupOf<Setup>(after).servers.includes(node)
     ? serverActions(context, message)
     : upstreamActions(before, after);
 }
@@ -96,7 +97,7 @@ function actionsOf(context: MappingContext, message?: Message): readonly Action[
 function frontActions({ event, before, after }: MappingContext): readonly Action[] {
   const number = attemptsMadeIn(after);
   const isUp = frontOf(after) !== undefined;
-  return setupOf(after).calls.flatMap((c): readonly Action[] => {
+  return setupOf<Setup>(after).calls.flatMap((c): readonly Action[] => {
     const was = phaseOf(before, c);
     if (number > attemptsMadeIn(before) && c === subjectOf(event, before)) {
       // The front may crash before it sends the attempt.

@@ -1,16 +1,17 @@
 /** Retry budgets: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateWithinBudget } from './condition.ts';
 import { hedgingMapping } from './hedging-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties } from './properties.ts';
+import { stepPropertiesOf } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
-import { clusterOf, frontsWith, link, policy, replayed } from './scopes.ts';
+import { clusterOf, frontsWith, link, policy, replayed, type Setup } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { timedOf } from './timed.ts';
@@ -55,6 +56,16 @@ export const model = defineModel({
     },
     { file: 'MCRetriesDebugDoneTwice.cfg', expect: { violation: 'DebugDoneTwice', states: 8 } },
     { file: 'MCRetriesDebugWorksLate.cfg', expect: { violation: 'DebugWorksLate', states: 5 } },
+    ...brokenConfigs({
+      'MCMetastableQueueBrokenLateWork.cfg': 'NoWorkAfterDeadlineInv',
+      'MCDeadlinesBrokenNoMargin.cfg': 'HeardInTimeInv',
+      'MCRetriesBrokenTwoLayers.cfg': 'AmplificationInv',
+      'MCRetriesBrokenOverdrawn.cfg': 'BudgetNeverNegativeInv',
+      'MCRetriesBrokenFullAtFirst.cfg': 'AmplificationInv',
+      'MCHedgingBrokenAnyCall.cfg': 'OnlyIdempotentHedgedInv',
+      'MCHedgingBrokenNoCancel.cfg': 'LoserCancelledInv',
+      'MCHedgingBrokenSameServer.cfg': 'MasksSlowServerProp',
+    }),
   ],
   mapping,
   mappings: [{ mapping: hedgingMapping, config: 'MCHedgingReplay.cfg' }],
@@ -76,11 +87,9 @@ export const model = defineModel({
   refine,
   refineAlso,
   condition: accurateWithinBudget,
-  invariants,
-  timed: timedOf(replayed),
+  checks: (setup: Setup) => ({ stepProperties: stepPropertiesOf(setup), timed: timedOf(setup) }),
   messageChecks: {},
   fairness: {},
-  stepProperties,
   soak,
   evidence: {
     operations: 65,

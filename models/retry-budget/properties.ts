@@ -1,100 +1,181 @@
-/** The invariants of fronts, and the step properties of all roles. */
+/** What fronts and servers must do. The specifications only say what they may do, and omit payloads, backoff and every front but the last. */
 import {
+  durableBeforeSent,
   type NodeStep,
-  nodeInvariant,
   type StepProperty,
   sameData,
   stepProperty,
+  timerBounds,
 } from 'lockstep/model';
 import { timerParts } from '../../impl/lib/timer-name.ts';
-import type { FrontState } from '../../impl/retry-budget/front.ts';
-import type { Call, Message, MessageOf } from '../../impl/retry-budget/message.ts';
+import type { FrontState, OpenCall } from '../../impl/retry-budget/front.ts';
+import { keyOf, type Message, type Setting } from '../../impl/retry-budget/message.ts';
+import type { Failure, Policy } from '../../impl/retry-budget/policy.ts';
 import type { Server } from '../../impl/retry-budget/server.ts';
-import { isClientStep, reportsReplies } from '../lib/attempt-checks.ts';
-import { expectedTimers } from '../lib/expected-timers.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
-import { frontProperties } from './front-properties.ts';
-import { setupOf } from './scopes.ts';
+import { policyAt } from './scopes.ts';
 
 const { received, sent } = messageReaders<Message>();
-const atServer = ({ world, node }: NodeStep): boolean => setupOf(world).servers.includes(node);
+type Step = NodeStep<FrontState>;
 
-export const invariants = [
-  nodeInvariant<FrontState>(
-    'the index of a front holds exactly the attempts of its open calls',
-    (_, node) => node === 'front' || node === 'edge',
-    ({ calls, byAttempt }) => {
-      const open = [...calls.values()].flatMap(({ key, attempts }) =>
-        attempts.map(({ number }) => byAttempt.get(number) === key),
-      );
-      return open.length === byAttempt.size && !open.includes(false);
-    },
-  ),
-];
-
-/** The keys in the queue after the step, and the response, by the definition of a bounded FIFO queue with deadlines. */
-function expectedOf(step: NodeStep<Server>): readonly [readonly string[], readonly unknown[]] {
-  const { event, before, world } = step;
-  const { queueMax, workTicks } = setupOf(world);
-  const keys = before.queue.map(({ key }) => key);
-  const refusing = (key: string | undefined) => {
-    const rest = keys.filter((other) => other !== key);
-    const refusal = { type: 'refused', after: rest.length * workTicks };
-    return [rest, key === undefined ? [] : [[key, refusal]]] as const;
-  };
-  if (isTimer(step, 'work'))
-    return [keys.slice(1), [[keys[0], { type: 'done', receipt: before.receipts + 1 }]]];
-  if (event.type === 'timer') return refusing(timerParts(event.timer)[1]);
-  if (event.type !== 'deliver') return refusing(keys[0]);
-  const message = event.message as Message;
-  const key = `${message.number} ${message.source}`;
-  if (message.type !== 'Request') return [refusing(key)[0], []];
-  return keys.length < queueMax && message.left >= workTicks ? [[...keys, key], []] : refusing(key);
+/** A step of a front, with the call that it concerns before and after. */
+interface CallStep {
+  readonly step: Step;
+  readonly setup: Setting;
+  readonly policy: Policy;
+  readonly key: string;
+  readonly old: OpenCall | undefined;
+  readonly now: OpenCall | undefined;
 }
 
-export const stepProperties: readonly StepProperty[] = [
-  ...frontProperties,
-  stepProperty<Server>(
-    'a server works in order, and refuses what exceeds its queue or its deadline with a Retry-After',
-    atServer,
-    (step) => {
-      const responses = sent(step, 'Response').map((r) => [`${r.number} ${r.dest}`, r.result]);
-      const wanted = expectedOf(step);
-      const found = [step.after.queue.map(({ key }) => key), responses];
-      return sameData(found, wanted) || `queue and responses must be ${JSON.stringify(wanted)}`;
-    },
-  ),
-  expectedTimers<Server>(
-    'a server times its current call, and the last moment at which each queued one can start',
-    atServer,
-    ({ queue }, step) => {
-      const { workTicks } = setupOf(step.world);
-      const slack = (received(step, 'Request')?.left ?? 0) - workTicks;
-      return queue.map(({ key }, at) => (at === 0 ? ['work', workTicks] : [`late ${key}`, slack]));
-    },
-    (timer, { before, after }) => timer === 'work' && before.queue[0] !== after.queue[0],
-  ),
-  stepProperty<Server>(
-    'each call gets the whole service time',
-    (step) => atServer(step) && ![undefined, step.before.queue[0]].includes(step.after.queue[0]),
-    ({ effects }) => effects.some((one) => one.kind === 'setTimer' && one.timer === 'work'),
-  ),
-  reportsReplies<MessageOf<'Response'>>(
-    ({ result }) => (({ done: 'ok', refused: 'fail', unknown: 'info' }) as const)[result.type],
-  ),
-  stepProperty<{ readonly number: number }>(
-    'a client sends its call once, with a margin on its deadline, and cancels it at the deadline',
-    (step) => isClientStep(step) && step.event.type !== 'deliver',
-    (step) => {
-      const { node: source, event, before, effects, world } = step;
-      const [{ node: dest, policy }] = setupOf(world).fronts;
-      const envelope = { source, dest, number: before.number };
-      const messages = sent(step, 'Request', 'Cancel');
-      if (event.type !== 'call') return sameData(messages, [{ type: 'Cancel', ...envelope }]);
-      const call = event.operation as Call;
-      const request = { type: 'Request', ...envelope, ...call, left: call.left - policy.wayTicks };
-      const isTimed = effects.some((one) => one.kind === 'setTimer' && one.ticks === call.left);
-      return isTimed && sameData(messages, [request]);
-    },
-  ),
-];
+function keyIn({ event, before }: Step): string {
+  if (event.type === 'timer') return timerParts(event.timer)[1];
+  const { type, number, source } = (event as { message?: unknown }).message as Message;
+  if (type !== 'Response') return `${number} ${source}`;
+  const calls = [...before.calls.values()];
+  return calls.find(({ attempts }) => attempts.some((one) => one.number === number))?.key ?? '';
+}
+
+const ticksOf = ({ effects }: Pick<Step, 'effects'>, timer: string): number | undefined =>
+  effects.flatMap((one) => (one.kind === 'setTimer' && one.timer === timer ? [one.ticks] : []))[0];
+
+const canPay = ({ step, policy, old }: CallStep): boolean =>
+  (step.before.budgets.get(old?.dest ?? '') ?? 0) >= policy.retryCost;
+
+/** The failure of an awaited attempt in this step, or of the last attempt during a backoff. */
+function failureIn({ step, old }: CallStep): Failure | undefined {
+  if (old === undefined) return undefined;
+  if (isTimer(step, 'wait ')) return old.awaited.length > 0 ? { type: 'unknown' } : undefined;
+  const response = received(step, 'Response');
+  if (response === undefined || response.result.type === 'done') return undefined;
+  const current = old.awaited.length > 0 ? old.awaited : old.attempts.slice(-1);
+  return current.some(({ number }) => number === response.number) ? response.result : undefined;
+}
+
+function admitsWhatItCan({ step, setup, policy, now }: CallStep): boolean | string {
+  const request = received(step, 'Request');
+  if (request === undefined) return true;
+  const hasRoom = setup.servers.includes(request.to) && step.before.calls.size < setup.callsMax;
+  if (now !== undefined) return hasRoom || 'it is admitted';
+  return !hasRoom || request.left < policy.wayTicks + setup.workTicks || 'it is refused';
+}
+
+function attemptsAreFaithful({
+  step,
+  setup: { hedging },
+  policy,
+  key,
+  old,
+  now,
+}: CallStep): boolean | string {
+  const [request] = sent(step, 'Request');
+  const call = old ?? received(step, 'Request');
+  if (request === undefined || call === undefined) return true;
+  if ((['to', 'body', 'again'] as const).some((field) => request[field] !== call[field]))
+    return 'the attempt differs from the call';
+  if (isTimer(step, 'hedge ')) return true;
+  const timeout = ticksOf(step, `wait ${key}`) ?? Infinity;
+  if (timeout > policy.tryTicks || request.left + policy.wayTicks > timeout)
+    return `the timeout is ${timeout} ticks, and the callee gets ${request.left}`;
+  const hasReplica = hedging?.replicaGroups.some((group) => group.includes(request.dest));
+  const rest = call.again && hasReplica ? request.left - (hedging?.delayTicks ?? 0) : 0;
+  if (now?.plannedHedge === undefined) return rest <= 0 || 'no hedge is planned';
+  return now.plannedHedge.left <= rest || 'the hedge may outlast the timeout';
+}
+
+function retriesWhatItCan(context: CallStep): boolean | string {
+  const { step, policy, key, old, now } = context;
+  const failure = failureIn(context);
+  if (old === undefined) return true;
+  if (failure === undefined) {
+    const isDue = step.event.type === 'timer' && canPay(context);
+    return !isDue || sent(step, 'Request').length > 0 || 'a retry or hedge is left out';
+  }
+  if (old.awaited.length > 1 && received(step, 'Response'))
+    return now?.awaited.length === 1 || 'the other attempt is abandoned';
+  const least = failure.type === 'refused' ? failure.after : 0;
+  const most =
+    least + Math.min(policy.pauseTicksMax, policy.pauseTicks * 2 ** (old.attempts.length - 1));
+  const isAllowed = (old.again || failure.type === 'refused') && canPay(context);
+  if (now === undefined)
+    return !isAllowed || old.left - most <= policy.wayTicks || 'a retry is possible';
+  const ticks = ticksOf(step, `wait ${key}`);
+  if (ticks === undefined) return old.awaited.length === 0 || 'there is no backoff';
+  return (ticks >= least && ticks <= most) || `the backoff is ${ticks}, not ${least} to ${most}`;
+}
+
+function respondsAccurately(context: CallStep): boolean | string {
+  const { step, old, now } = context;
+  if (old === undefined) return true;
+  if (received(step, 'Cancel')) return now === undefined || 'a cancelled call continues';
+  const response = received(step, 'Response');
+  const result = sent(step, 'Response')[0]?.result.type;
+  if (response?.result.type === 'done') return result === 'done' || 'a success is discarded';
+  const failure = failureIn(context);
+  if (response && !failure) return sameData(old, now) || 'a superseded failure has an effect';
+  const isAmbiguous = old.isAmbiguous || failure?.type === 'unknown';
+  return now ? now.isAmbiguous === isAmbiguous : result === (isAmbiguous ? 'unknown' : 'refused');
+}
+
+function cancelsAbandoned({ step, old, now }: CallStep): boolean {
+  const known = [received(step, 'Response'), ...sent(step, 'Cancel'), ...(now?.awaited ?? [])];
+  return (old?.awaited ?? []).every(({ number }) => known.some((one) => one?.number === number));
+}
+
+function queuesWhatItCan(
+  step: NodeStep<Server>,
+  { queueMax, workTicks }: Setting,
+): boolean | string {
+  const [from, to] = [step.before.queue, step.after.queue];
+  const [request, cancel] = [received(step, 'Request'), received(step, 'Cancel')];
+  const responses = sent(step, 'Response');
+  if (cancel)
+    return sameData(
+      to,
+      from.filter(({ key }) => key !== keyOf(cancel)),
+    );
+  if (to.length > queueMax) return 'the queue is too long';
+  if (from.length + (request ? 1 : 0) !== to.length + responses.length)
+    return 'a call gets no response';
+  if (
+    responses.some(
+      ({ result }) => result.type === 'refused' && result.after < to.length * workTicks,
+    )
+  )
+    return 'Retry-After is shorter than the queue';
+  const fits = from.length < queueMax && (request?.left ?? 0) >= (from.length + 1) * workTicks;
+  return !fits || responses.length === 0 || 'a call that fits is refused';
+}
+
+export function stepPropertiesOf(setup: Setting): readonly StepProperty[] {
+  const ofFronts = (name: string, holds: (step: CallStep) => boolean | string): StepProperty =>
+    stepProperty<FrontState>(
+      name,
+      ({ node }) => policyAt(setup, node) !== undefined,
+      (step) => {
+        const [key, policy] = [keyIn(step), policyAt(setup, step.node) as Policy];
+        const [old, now] = [step.before.calls.get(key), step.after.calls.get(key)];
+        return holds({ step, setup, policy, key, old, now });
+      },
+    );
+  const delay = setup.hedging?.delayTicks ?? 0;
+  return [
+    ofFronts('a front admits a call if it has room and time', admitsWhatItCan),
+    ofFronts('an attempt and its hedge copy the call, and end in time', attemptsAreFaithful),
+    ofFronts('a possible retry is sent, after Retry-After and a backoff', retriesWhatItCan),
+    ofFronts('a call ends with an accurate response, or is cancelled', respondsAccurately),
+    ofFronts('abandoned attempts are cancelled', cancelsAbandoned),
+    stepProperty<Server>(
+      'a server queues what fits, and answers each call that is not cancelled',
+      ({ node }) => setup.servers.includes(node),
+      (step) => queuesWhatItCan(step, setup),
+    ),
+    stepProperty(
+      'a client cancels its call at the deadline',
+      (step) => isTimer(step, 'timeout'),
+      (step) => sent(step, 'Cancel').length > 0,
+    ),
+    timerBounds({ hedge: [delay, delay], work: setup.workTicks }),
+    durableBeforeSent(),
+  ];
+}

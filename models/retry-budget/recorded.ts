@@ -11,4 +11,21 @@ export const recorded = {
     "MCMetastableQueueBudget.cfg": [36, 55, 10],
     "MCMetastableQueueShort.cfg": [24, 39, 9],
   },
+  costs: {
+    "messagesPerOperation": 8.05,
+    "messagesPerOperationWithFault": 11.6,
+    "bytesPerOperation": 580,
+    "bytesPerOperationWithFault": 789,
+    "messagesPerTickInOutage": 1.95,
+  },
+  mutants: {
+    "a server ignores the deadlines of queued calls": 60,
+    "a front uses a fixed timeout instead of its caller's deadline": 36,
+    "retries have no budget": 1,
+    "a call that is not idempotent is retried after a timeout": 2,
+    "a timeout is reported as a definite failure": 1,
+    "cancellation is not propagated": 1,
+    "the backoff has no jitter": "soak",
+    "a hedge is not paid from the budget": 1,
+  },
 };

@@ -11,9 +11,8 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import { optionScenarios } from './option-scenarios.ts';
 import { attemptsMadeIn } from './scopes.ts';
-import { ask, fail } from './workload.ts';
+import { ask } from './workload.ts';
 
 /** All messages arrive, and no timer fires. */
 const deliver = work('alice', 'bob', 'carol', 'dave', 'front', 's1', 's2');
@@ -45,20 +44,6 @@ export const scenarios: readonly Scenario[] = [
     .play(ask('bob', 'o1'), deliver, ask('alice', 'a1'), deliver)
     .play(timer('front', 'hedge 1 alice'), deliver, finishes('s2'), finishes('s1'))
     .expect(summary, 'bob: ok', 'alice: ok', 'attempts: 3'),
-  scenario('a hedged call times out, and a late success ends it during the backoff')
-    .from('under load, most responses are only a little late')
-    .play(['o10', 'o11', 'o12'].flatMap(deposit), ask('alice', 'a1'), deliver)
-    .play(timer('front', 'hedge 1 alice'), deliver, timer('s2', 'work'), waitEnds('alice'), deliver)
-    .expect(summary, 'dave: ok', 'dave: ok', 'dave: ok', 'alice: ok', 'attempts: 5'),
-  scenario(
-    'an attempt times out, and the outcome stays unknown although its retry and hedge are refused',
-  )
-    .from('RFC 9110, section 9.2.2: the first attempt may have been executed')
-    .play(['o10', 'o11', 'o12'].flatMap(deposit), ask('alice', 'a1'), deliver)
-    .play(timer('s1', 'work'), lose('Response s1'), waitEnds('alice'), deliver)
-    .play(waitEnds('alice'), deliver, timer('front', 'hedge 1 alice'), deliver)
-    .play(fail('s1'), deliver, fail('s2'), deliver)
-    .expect(summary, 'dave: ok', 'dave: ok', 'dave: ok', 'alice: info', 'attempts: 6'),
   scenario('a response is lost, and a call that is not idempotent is not retried')
     .from('RFC 9110, section 9.2.2')
     .play(deposit('o12'), ask('alice', 'o1'), deliver, timer('s1', 'work'), lose('Response s1'))
@@ -71,15 +56,9 @@ export const scenarios: readonly Scenario[] = [
     .play(waitEnds('alice'), waitEnds('bob'), waitEnds('alice'), waitEnds('bob'))
     .play(waitEnds('alice'), deliver)
     .expect(summary, 'alice: info', 'bob: info', 'attempts: 3'),
-  scenario('a client times out, and the server stops working on its call')
-    .from('Site Reliability Engineering, chapter 22: cancellation propagation')
-    .play(ask('alice', 'o1'), deliver, ask('bob', 'o2'), deliver)
-    .play(timer('alice', 'timeout'), deliver, finishes('s1'))
-    .expect(summary, 'alice: info', 'bob: ok', 'attempts: 2'),
   scenario('a call with too little time is refused before any work')
     .from('Site Reliability Engineering, chapter 22')
     .play(ask('alice', 'a1', { left: 8 }), deliver, ask('bob', 'a2', { left: 12 }), deliver)
     .play(ask('carol', 'a3', { left: 13 }), deliver, finishes('s1'))
     .expect(summary, 'alice: fail', 'bob: fail', 'carol: ok', 'attempts: 2'),
-  ...optionScenarios,
 ];

@@ -1,5 +1,11 @@
 /** The clusters in which retries are checked, and readers of their state. */
-import type { LinkAssumption, NodeId, Protocol, World } from 'lockstep/model';
+import {
+  type LinkAssumption,
+  type NodeId,
+  type Protocol,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import type { FrontState } from '../../impl/retry-budget/front.ts';
 import type { Call, Done, Message, Setting } from '../../impl/retry-budget/message.ts';
 import type { Policy } from '../../impl/retry-budget/policy.ts';
@@ -52,13 +58,10 @@ export const replayed: Setup = {
   hedging: { delayTicks: 12, replicaGroups: [unhedged.servers] },
 };
 
-export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
+export function clusterOf(setup: Setup): Protocol {
   const { calls: _, ...setting } = setup;
-  return { ...retryBudget(setting), setup };
+  return withSetup(retryBudget(setting), setup);
 }
-
-export const setupOf = ({ protocol }: World): Setup =>
-  (protocol as { setup?: Setup }).setup ?? replayed;
 
 export const policyAt = ({ fronts }: Setting, node: NodeId): Policy | undefined =>
   fronts.find((front) => front.node === node)?.policy;

@@ -1,7 +1,6 @@
 /** The settings that random histories draw. */
 import { defineSettings, similarNames } from 'lockstep/model';
 import { clusterOf, frontsWith, type Setup, unhedged } from './scopes.ts';
-import { timedOf } from './timed.ts';
 import { asks } from './workload.ts';
 
 export const settings = defineSettings({
@@ -51,7 +50,6 @@ export const settings = defineSettings({
     return {
       protocol: clusterOf(setup),
       workload: asks([150, 100, 150, margins + tryTicks + 3, 100, 150, ...short]),
-      timed: timedOf(setup),
       survives: [['s1']],
       constants: {
         Server: new Set(servers),

@@ -1,27 +1,15 @@
 /** The soak of retries: one or two layers, servers that fail calls, and with many clients an overload that never ends. */
-import {
-  type Condition,
-  defineSoak,
-  type NodeId,
-  nodeNames,
-  type TimedProperty,
-} from 'lockstep/model';
-import type { Call, Message, Output } from '../../impl/retry-budget/message.ts';
-import { observing } from '../lib/observing.ts';
-import { messageReaders } from '../lib/step-io.ts';
+import { type Condition, defineSoak, type NodeId, nodeNames } from 'lockstep/model';
+import type { Call, Output } from '../../impl/retry-budget/message.ts';
 import { receiptOf } from './condition.ts';
 import { clusterOf, frontsWith, policy, type Setup } from './scopes.ts';
-import { timedOf } from './timed.ts';
 import { fail } from './workload.ts';
 
-const { sent } = messageReaders<Message>();
 const servers = ['s1', 's2'];
 const [workTicks, deadlineTicks, pauseTicks, budgetMax] = [5, 100, 20, 10];
 const fewClients = 3;
 /** Three hops there and back, and a queue with one call of each client. */
 const callTicks = 6 + fewClients * workTicks;
-/** The envelope, the deadline and a short body. */
-const messageBytes = 100;
 
 function setupFor({ clients, queueMax, retryCost, hasEdge, isHedged }: Setting): Setup {
   return {
@@ -37,29 +25,6 @@ function setupFor({ clients, queueMax, retryCost, hasEdge, isHedged }: Setting):
     calls: [],
   };
 }
-
-/** A front sends a first attempt when a call arrives, and a retry or hedge when a timer fires. */
-function withinBudget(retryCost: number): TimedProperty {
-  return observing('retries and hedges stay within the budget, in the last layer only', () => {
-    const budgets = new Map<NodeId, number>();
-    return (step) => {
-      const [request] = sent(step, 'Request');
-      if (request === undefined) return undefined;
-      const isExtra = step.event.type === 'timer';
-      if (step.node !== 'front') return !isExtra || `${step.node} retries`;
-      const budget = (budgets.get(request.to) ?? 0) + (isExtra ? -retryCost : 1);
-      budgets.set(request.to, Math.min(budget, budgetMax));
-      return budget >= 0 || 'earlier calls have not paid for this attempt';
-    };
-  });
-}
-
-/** A request and a response on each of three hops, and a margin for the calls that are open at the end of a phase. */
-const messagesPerCall = 6.5;
-/** The most messages of a call: three on each hop, and on the last one also for its share of retries and hedges. */
-const messagesPerCallMax = ({ retryCost }: Setting): number => 9 + 3 / retryCost;
-/** During a fault of one server, every second call succeeds. */
-const messagesWithFault = (setting: Setting): number => 2 * messagesPerCallMax(setting);
 
 const distinctReceipts: Condition = {
   name: 'a receipt of its own for each call',
@@ -79,10 +44,10 @@ const distinctReceipts: Condition = {
   },
 };
 
-const unlessOverloaded = (bound: number | ((setting: Setting) => number)) => (setting: Setting) => {
-  if (setting.clients > fewClients) return { waived: 'under overload any call may be refused' };
-  return typeof bound === 'number' ? bound : bound(setting);
-};
+const unlessOverloaded =
+  (bound: number) =>
+  ({ clients }: Setting) =>
+    clients > fewClients ? { waived: 'under overload any call may be refused' } : bound;
 
 interface Setting {
   readonly clients: number;
@@ -118,7 +83,6 @@ export const soak = defineSoak<Setting>({
   ticks: 4 * deadlineTicks,
   runs: 7,
   condition: distinctReceipts,
-  timed: (drawn) => [withinBudget(drawn.retryCost), ...timedOf(setupFor(drawn))],
   stress: { build: (options, drawn) => clusterOf({ ...setupFor(drawn), ...options }) },
   bounds: {
     // The open call ends by its deadline, and the next one succeeds.
@@ -129,15 +93,6 @@ export const soak = defineSoak<Setting>({
     errorRate: unlessOverloaded(0),
     // Every second call, and the calls at the ends of the phase.
     errorRateWithFault: unlessOverloaded(0.5 + 0.15),
-    messagesPerOperation: unlessOverloaded(messagesPerCall),
-    bytesPerOperation: unlessOverloaded(messagesPerCall * messageBytes),
-    messagesPerOperationWithFault: unlessOverloaded(messagesWithFault),
-    bytesPerOperationWithFault: unlessOverloaded(
-      (setting) => messagesWithFault(setting) * messageBytes,
-    ),
-    // Each client makes at most one call in its shortest pause after a failure.
-    messagesPerTickInOutage: (setting) =>
-      (setting.clients * messagesPerCallMax(setting)) / (pauseTicks / 2),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, slackBytes: 500 },

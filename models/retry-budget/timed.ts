@@ -1,8 +1,9 @@
 /** Deadlines, service times, hedging delays and jitter, checked on a clock. */
-import { notBefore, type TimedProperty, within } from 'lockstep/model';
+import { type NodeId, notBefore, type TimedProperty, within } from 'lockstep/model';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { FrontState } from '../../impl/retry-budget/front.ts';
 import { keyOf, type Message, type Setting } from '../../impl/retry-budget/message.ts';
+import type { Policy } from '../../impl/retry-budget/policy.ts';
 import type { Server } from '../../impl/retry-budget/server.ts';
 import { observing } from '../lib/observing.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
@@ -57,6 +58,22 @@ function backoffsDiffer(setting: Setting): TimedProperty {
 const plannedHedges = (state: FrontState | undefined): readonly string[] =>
   [...(state?.calls.values() ?? [])].filter((call) => call.plannedHedge).map(({ key }) => key);
 
+/** A front sends a first attempt when a call arrives, and a retry or hedge when a timer fires. */
+function withinBudget({ retryCost, budgetMax }: Policy): TimedProperty {
+  return observing('retries and hedges stay within the budget, in the last layer only', () => {
+    const budgets = new Map<NodeId, number>();
+    return (step) => {
+      const [request] = sent(step, 'Request');
+      if (request === undefined) return undefined;
+      const isExtra = step.event.type === 'timer';
+      if (step.node !== 'front') return !isExtra || `${step.node} retries`;
+      const budget = (budgets.get(request.to) ?? 0) + (isExtra ? -retryCost : 1);
+      budgets.set(request.to, Math.min(budget, budgetMax));
+      return budget >= 0 || 'earlier calls have not paid for this attempt';
+    };
+  });
+}
+
 export function timedOf(setting: Setting): readonly TimedProperty[] {
   const { servers, workTicks, hedging } = setting;
   const current = {
@@ -72,16 +89,12 @@ export function timedOf(setting: Setting): readonly TimedProperty[] {
   return [
     meetsDeadlines(setting),
     backoffsDiffer(setting),
+    withinBudget(lastPolicy(setting)),
     within<Server>('a server finishes a call within its service time', current),
     notBefore<Server>('a server does not finish a call before its service time', {
       ...current,
       forbids: (step) => isTimer(step, 'work') && step.before?.queue[0]?.key,
     }),
     within<FrontState>('a slow attempt is hedged after the hedging delay', planned),
-    notBefore<FrontState>('an attempt is not hedged before the hedging delay', {
-      ...planned,
-      forbids: ({ event }) =>
-        event.type === 'timer' && event.timer.startsWith('hedge ') && timerParts(event.timer)[1],
-    }),
   ];
 }

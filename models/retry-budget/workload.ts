@@ -8,12 +8,13 @@ import {
   input,
   type NodeId,
   openOperations,
+  setupOf,
   type World,
 } from 'lockstep/model';
 import type { FrontState } from '../../impl/retry-budget/front.ts';
 import type { Call } from '../../impl/retry-budget/message.ts';
 import type { Fail } from '../../impl/retry-budget/server.ts';
-import { operationOf, serverOf, setupOf } from './scopes.ts';
+import { operationOf, type Setup, serverOf } from './scopes.ts';
 
 /** `a1` is idempotent, and `o1` must be executed at most once. */
 export const ask = (client: NodeId, body: string, { to = 's1', left = 100 } = {}): Event =>
@@ -25,7 +26,7 @@ export const fail = (server: NodeId): Event => input(server, { type: 'fail' } sa
 export const everyCall =
   (deadlines: readonly number[]) =>
   (world: World): readonly Event[] => {
-    const { calls, servers } = setupOf(world);
+    const { calls, servers } = setupOf<Setup>(world);
     const next = ['o', 'a'].flatMap(
       (kind) => calls.find((body) => body.startsWith(kind) && !operationOf(world, body)) ?? [],
     );
@@ -48,13 +49,13 @@ export const asks =
   };
 
 const busyIn = (world: World): readonly NodeId[] =>
-  setupOf(world).servers.filter((s) => (serverOf(world, s)?.queue.length ?? 0) > 0);
+  setupOf<Setup>(world).servers.filter((s) => (serverOf(world, s)?.queue.length ?? 0) > 0);
 
 /** Endless calls with distinct bodies, for a real cluster. */
 export function load(world: World): readonly Event[] {
   const { length } = world.history;
   return freeClients(world).flatMap((client) =>
-    setupOf(world).servers.flatMap((s) =>
+    setupOf<Setup>(world).servers.flatMap((s) =>
       ['o', 'a'].map((kind) => ask(client, `${kind}${length}`, { to: s, left: 200 })),
     ),
   );
@@ -64,7 +65,7 @@ export function load(world: World): readonly Event[] {
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} still waits for an answer: EveryCallEndsProp`;
-  for (const { node } of setupOf(world).fronts) {
+  for (const { node } of setupOf<Setup>(world).fronts) {
     const state = world.nodes.get(node)?.state as FrontState | undefined;
     if ((state?.calls.size ?? 0) > 0) return `${node} holds a call that has ended`;
   }

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
 import { timer, work } from '../../../harness/conformance/moves.ts';
+import { withSetup } from '../../../harness/model-api.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
@@ -56,7 +57,7 @@ test('one call does not pay for a retry', () => {
 function workLate(wayTicks: number, left: number) {
   const fronts = frontsWith({ ...policy, tryTicks: 12, wayTicks });
   const stage = new PlainStage(
-    createWorld(retryBudget({ ...replayed, fronts }), {}),
+    createWorld(withSetup(retryBudget({ ...replayed, fronts }), replayed), {}),
     model.mapping,
   );
   stage.take(ask('alice', 'o1', { left }));

@@ -30,3 +30,9 @@ test.each([
 ])('hedging with %j is refused', (hedging) => {
   expect(() => retryBudget({ ...replayed, hedging })).toThrow(RangeError);
 });
+
+test('a deadline is at most 1,000,000 ticks', () => {
+  const errorOf = (left: number) =>
+    retryBudget(replayed).validateOperation?.({ to: 's1', body: 'a1', again: true, left }, 'alice');
+  expect([1_000_000, 1_000_001].filter(errorOf)).toEqual([1_000_001]);
+});

@@ -133,6 +133,10 @@ function crashedWith(world: World, self: NodeId, durable: Durable): Server {
   return server;
 }
 
+export function durablePart({ currentTerm, votedFor, log, snapshot }: Durable): Durable {
+  return { currentTerm, votedFor, log, snapshot };
+}
+
 /** The durable state after a power failure that loses all unsynced data. */
 export function durableOn(world: World, disk: Disk): Durable {
   return remembered(durables, disk, () =>

@@ -8,7 +8,7 @@ import { advance, type Input } from '../../impl/raft/node.ts';
 import type { Node, NodeOptions } from '../../impl/raft/node-state.ts';
 
 const storage: readonly string[] = ['write', 'truncate', 'rename', 'remove', 'sync'];
-const instant = new WeakSet<Protocol>();
+const instant = new WeakSet<Protocol['program']>();
 
 /** Only a restart reads the ring, and only a clock reads a duration. Without both, more worlds are equal. */
 const emptyRing: Node['log'] = { start: 1, entries: [], durable: [], synced: 0, syncing: 0 };
@@ -57,9 +57,8 @@ export function withInstantDisk(
   };
   const validateInput: Protocol['validateInput'] = (input, node) =>
     (input as Input | null)?.type === 'message' ? undefined : protocol.validateInput?.(input, node);
-  const adapted = { ...protocol, program, validateInput };
-  instant.add(adapted);
-  return adapted;
+  instant.add(program);
+  return { ...protocol, program, validateInput };
 }
 
 /** The event with which a workload gives a server a message. */
@@ -74,7 +73,7 @@ export interface Handled {
 
 /** The inputs that a server handles in one event: its own, and with an instant disk the ends of the syncs that follow. */
 export function inputsOf(world: World, options: NodeOptions, first: Handled): readonly Handled[] {
-  if (!instant.has(world.protocol)) return [first];
+  if (!instant.has(world.protocol.program)) return [first];
   const handled: Handled[] = [];
   const inputs = [first.input];
   let { node } = first;

@@ -1,10 +1,11 @@
-/** The model of Raft: its checks, TLC's counts, and the minimum of evidence. */
+/** The model of Raft: its configurations, its scopes, and the minimum of evidence. */
 import { defineModel, kv, minoritiesOf, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { messageChecks } from './message-checks.ts';
 import { mutants } from './mutants.ts';
-import { propertiesOf } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { oneCrash, threeServers, twoTerms } from './refinement.ts';
 import { run } from './run.ts';
@@ -13,11 +14,10 @@ import { replayed, replayedRaft, sectorBytes } from './scopes.ts';
 import { sessionMapping } from './session-mapping.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { transferMapping } from './transfer-mapping.ts';
 import { anything, settled, transfers, workload } from './workload.ts';
 
-const servers = ['s1', 's2', 's3'];
+const { servers } = replayedRaft;
 const calls = workload(anything, 5);
 
 const holding = [
@@ -54,74 +54,43 @@ const holding = [
   'MCSnapshotTransfer.cfg',
 ] as const;
 
-/** CI, `check` and `verify --thorough` run these. No planted bug breaks some of their properties, such as LogMatchingInv. */
-const failing = [
-  { file: 'MCReplicatedLogBrokenForgets.cfg', expect: { violation: 'RefinesConsensus' } },
-  { file: 'MCRaftCoreLiveBrokenWithoutNoOp.cfg', expect: { violation: 'RequestsCommitProp' } },
-  { file: 'MCRaftCoreLiveBrokenNoPreVote.cfg', expect: { violation: 'EventuallyLeaderProp' } },
-  { file: 'MCRaftCoreLiveBrokenMinority.cfg', expect: { violation: 'EventuallyLeaderProp' } },
-  { file: 'MCRaftCoreDebugFigure8.cfg', expect: { violation: 'DebugFigure8', states: 8 } },
-  { file: 'MCRaftCoreDebugOverwritten.cfg', expect: { violation: 'DebugOverwritten', states: 7 } },
-  { file: 'MCRaftCoreBrokenHalf.cfg', expect: { violation: 'ElectionSafetyInv', states: 5 } },
-  {
-    file: 'MCRaftCoreBrokenHalfAppends.cfg',
-    expect: { violation: 'LeaderAppendOnlyProp', states: 8 },
-  },
-  { file: 'MCRaftCoreBrokenHalfLogs.cfg', expect: { violation: 'LogMatchingInv', states: 9 } },
-  {
-    file: 'MCRaftCoreBrokenHalfMachines.cfg',
-    expect: { violation: 'StateMachineSafetyInv', states: 7 },
-  },
-  { file: 'MCRaftDebugReadAnswered.cfg', expect: { violation: 'DebugReadAnswered', states: 17 } },
-  {
-    file: 'MCRaftBrokenForgetsVoteLarge.cfg',
-    expect: { violation: 'ElectionSafetyInv', states: 13 },
-  },
-  { file: 'MCRaftBrokenForgetsTerm.cfg', expect: { violation: 'ElectionSafetyInv', states: 13 } },
-  {
-    file: 'MCRaftBrokenForgetsLogLarge.cfg',
-    expect: { violation: 'LeaderCompletenessInv', states: 19 },
-  },
-  {
-    file: 'MCRaftBrokenAnyLogLarge.cfg',
-    expect: { violation: 'LeaderCompletenessInv', states: 18 },
-  },
-  {
-    file: 'MCRaftCommitsBrokenLeader.cfg',
-    expect: { violation: 'LeaderCompletenessInv', states: 26 },
-  },
-  {
-    file: 'MCRaftCommitsBrokenMachines.cfg',
-    expect: { violation: 'StateMachineSafetyInv', states: 33 },
-  },
-  { file: 'MCRaftDebugFigure8Large.cfg', expect: { violation: 'DebugFigure8', states: 16 } },
-  {
-    file: 'MCRaftBrokenFigure8Large.cfg',
-    expect: { violation: 'LeaderCompletenessInv', states: 25 },
-  },
-  {
-    file: 'MCRaftBrokenSnapshotTooSoon.cfg',
-    expect: { violation: 'SnapshotPrefixInv', states: 11 },
-  },
-  {
-    file: 'MCRaftHistoryDebugTransferred.cfg',
-    expect: { violation: 'DebugTransferred', states: 6 },
-  },
-  {
-    file: 'MCRaftBrokenTransferTooSoon.cfg',
-    expect: { violation: 'TransferCanSucceedProp', states: 7 },
-  },
-  { file: 'MCRaftHistoryDebugInstalled.cfg', expect: { violation: 'DebugInstalled', states: 4 } },
-  {
-    file: 'MCRaftHistoryBrokenTruncates.cfg',
-    expect: { violation: 'RefinesRaftCore', states: 10 },
-  },
-  { file: 'MCRaftHistoryBrokenOldAck.cfg', expect: { violation: 'ReadsAreFreshProp', states: 18 } },
-  {
-    file: 'MCRaftLeadershipBrokenNoCheckQuorum.cfg',
-    expect: { violation: 'EventuallyLeaderProp' },
-  },
-] as const;
+/** Further bugs of the specification, and states that must be reachable (`Debug`). */
+const failing = brokenConfigs({
+  'MCRaftBrokenAnyLogLarge.cfg': 'LeaderCompletenessInv',
+  'MCRaftBrokenFigure8Large.cfg': 'LeaderCompletenessInv',
+  'MCRaftBrokenForgetsLogLarge.cfg': 'LeaderCompletenessInv',
+  'MCRaftBrokenForgetsTerm.cfg': 'ElectionSafetyInv',
+  'MCRaftBrokenForgetsVoteLarge.cfg': 'ElectionSafetyInv',
+  'MCRaftBrokenSnapshotTooSoon.cfg': 'SnapshotPrefixInv',
+  'MCRaftBrokenTransferTooSoon.cfg': 'TransferCanSucceedProp',
+  'MCRaftCommitsBrokenLeader.cfg': 'LeaderCompletenessInv',
+  'MCRaftCommitsBrokenMachines.cfg': 'StateMachineSafetyInv',
+  'MCRaftCoreBrokenForgetsLog.cfg': 'CommittedDurableInv',
+  'MCRaftCoreBrokenForgetsTerm.cfg': 'VoteOncePerTermProp',
+  'MCRaftCoreBrokenHalf.cfg': 'ElectionSafetyInv',
+  'MCRaftCoreBrokenHalfAppends.cfg': 'LeaderAppendOnlyProp',
+  'MCRaftCoreBrokenHalfLogs.cfg': 'LogMatchingInv',
+  'MCRaftCoreBrokenHalfMachines.cfg': 'StateMachineSafetyInv',
+  'MCRaftCoreBrokenLongerLog.cfg': 'RefinesReplicatedLog',
+  'MCRaftCoreBrokenTruncates.cfg': 'CommittedDurableInv',
+  'MCRaftCoreDebugFigure8.cfg': 'DebugFigure8',
+  'MCRaftCoreDebugOverwritten.cfg': 'DebugOverwritten',
+  'MCRaftCoreLiveBrokenMinority.cfg': 'EventuallyLeaderProp',
+  'MCRaftCoreLiveBrokenNoPreVote.cfg': 'EventuallyLeaderProp',
+  'MCRaftCoreLiveBrokenWithoutNoOp.cfg': 'RequestsCommitProp',
+  'MCRaftDebugFigure8Large.cfg': 'DebugFigure8',
+  'MCRaftDebugReadAnswered.cfg': 'DebugReadAnswered',
+  'MCRaftHistoryBrokenForgetsNumbers.cfg': 'RefinesLinearizableStore',
+  'MCRaftHistoryBrokenOldAck.cfg': 'ReadsAreFreshProp',
+  'MCRaftHistoryBrokenTruncates.cfg': 'RefinesRaftCore',
+  'MCRaftHistoryDebugInstalled.cfg': 'DebugInstalled',
+  'MCRaftHistoryDebugTransferred.cfg': 'DebugTransferred',
+  'MCRaftLeadershipBrokenNoCheckQuorum.cfg': 'EventuallyLeaderProp',
+  'MCRaftLeadershipBrokenNoPreVote.cfg': 'EventuallyLeaderProp',
+  'MCReplicatedLogBrokenForgets.cfg': 'RefinesConsensus',
+  'MCSessionsBrokenReopens.cfg': 'AtMostOnceInv',
+  'MCSnapshotTransferBrokenMixed.cfg': 'OneSnapshotInv',
+});
 
 export const model = defineModel({
   name: 'raft',
@@ -139,14 +108,13 @@ export const model = defineModel({
     },
   ],
   recorded,
-  configs: [...holding, ...failing.map((config) => ({ ...config, thoroughOnly: true }))],
+  configs: [...holding, ...failing],
   mapping,
   mappings: [
     { mapping: transferMapping, config: 'MCSnapshotTransferReplay.cfg' },
     { mapping: sessionMapping, config: 'MCSessionsReplay.cfg' },
   ],
-  ...propertiesOf(replayedRaft),
-  timed: timedOf(replayedRaft),
+  checks,
   messageChecks,
   fairness: { retransmits: true },
   replay: {

@@ -6,11 +6,9 @@ import {
   type Event,
   input,
   type KvInput,
-  lose,
   loseAll,
   type Move,
   type NodeId,
-  overtake as overtakeAny,
   synced,
   timer,
   work,
@@ -27,8 +25,6 @@ export const put = (client: NodeId, value: string | null, key = 'x'): Event =>
   kv(client, { type: 'put', key, value });
 export const append = (client: NodeId, value: string, key = 'x'): Event =>
   kv(client, { type: 'append', key, value });
-export const cas = (client: NodeId, from: string | null, to: string): Event =>
-  kv(client, { type: 'cas', key: 'x', from, to });
 
 /** An operator's request to transfer leadership. */
 export const transfer = (leader: NodeId, target: NodeId): Event =>
@@ -40,9 +36,7 @@ const named =
   (type: Message['type'], source: NodeId, dest: NodeId): Move =>
     move(`${type} ${source} ${dest}`) as Move;
 export const deliver = named((words) => arrive(words)[0]);
-export const drop = named((words) => lose(words)[0]);
 export const duplicate = named((words) => copy(words)[0]);
-export const overtake = named(overtakeAny);
 
 /** The voters elect this server. Their election timers fire first, and their own PreVotes are lost. */
 export const elect = (candidate: NodeId, ...voters: readonly NodeId[]): readonly Move[] => [

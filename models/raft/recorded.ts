@@ -33,4 +33,22 @@ export const recorded = {
     "MCSessions.cfg": [426, 2266, 14],
     "MCSnapshotTransfer.cfg": [272, 2841, 10],
   },
+  costs: {
+    "messagesPerOperation": 27.2,
+    "messagesPerOperationWithFault": 17.1,
+    "bytesPerOperation": 3460,
+    "bytesPerOperationWithFault": 2060,
+    "messagesPerTickInOutage": 0.06,
+    "messagesPerTickAtRest": 1,
+  },
+  mutants: {
+    "an entry of an earlier term is committed by counting": 9,
+    "a server forgets its vote in a crash": 1,
+    "a server votes without comparing logs": 1,
+    "a server answers before its disk is synced": 1,
+    "a deposed leader answers reads": 1,
+    "a new leader answers reads too early": 1,
+    "a retried command is executed twice": 14,
+    "a server helps to depose a healthy leader": 1,
+  },
 };

@@ -1,5 +1,5 @@
 /** The clusters in which Raft is checked, and the options that the mapping needs for each. */
-import type { Protocol, World } from 'lockstep/model';
+import { type Protocol, setupOf, type World, withSetup } from 'lockstep/model';
 import type { NodeOptions } from '../../impl/raft/node-state.ts';
 import { nodeOptions, type RaftOptions, raft } from '../../impl/raft/raft.ts';
 
@@ -41,33 +41,19 @@ export const refinedRaft: Setting = {
 
 export const sectorBytes = 512;
 
-interface Known {
+export interface Setup {
   readonly setting: Setting;
   readonly options: NodeOptions;
 }
-const known = new WeakMap<Protocol, Known>();
 
-/** The protocol in this setting; the mapping finds it by the protocol. */
+/** The protocol in this setting, with the setup that the mappings and the checks read. */
 export function configured(setting: Setting, adapt = (protocol: Protocol) => protocol): Protocol {
   const { keys: _, ...options } = setting;
-  const protocol = adapt(raft(options));
-  known.set(protocol, { setting, options: nodeOptions(setting) });
-  return protocol;
+  return withSetup(adapt(raft(options)), { setting, options: nodeOptions(setting) });
 }
 
 export const replayed = configured(replayedRaft);
 export const refined = configured(refinedRaft);
 
-export function settingOf({ protocol }: World): Setting {
-  return knownOf(protocol).setting;
-}
-
-export function optionsOf({ protocol }: World): NodeOptions {
-  return knownOf(protocol).options;
-}
-
-function knownOf(protocol: Protocol): Known {
-  const found = known.get(protocol);
-  if (found === undefined) throw new Error('this protocol was not configured here');
-  return found;
-}
+export const settingOf = (world: World): Setting => setupOf<Setup>(world).setting;
+export const optionsOf = (world: World): NodeOptions => setupOf<Setup>(world).options;

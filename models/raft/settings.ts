@@ -10,9 +10,7 @@ import {
   similarNames,
 } from 'lockstep/model';
 import { mapping } from './mapping.ts';
-import { propertiesOf } from './properties.ts';
 import { configured, replayedRaft, type Setting, sectorBytes } from './scopes.ts';
-import { timedOf } from './timed.ts';
 import { readBack, transfers, withDeletes, workload } from './workload.ts';
 
 export interface Drawn {
@@ -76,8 +74,6 @@ export const settings = defineSettings({
       clock: { share: 0.4 },
       survives: minoritiesOf(servers),
       eventsMax: 130 * servers.length,
-      ...propertiesOf(setting),
-      timed: timedOf(setting),
       constants: {
         Server: new Set(servers),
         Torn: new Set(servers),

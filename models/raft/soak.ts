@@ -5,10 +5,8 @@ import { nodeOptions, raft } from '../../impl/raft/raft.ts';
 import { lastIndex, others, type Server } from '../../impl/raft/server.ts';
 import { transfer } from './moves.ts';
 import { type Age, aged, ages } from './old-cluster.ts';
-import { propertiesOf } from './properties.ts';
 import { configured, type Setting } from './scopes.ts';
 import { type Drawn, limits, settingFor } from './settings.ts';
-import { timedOf } from './timed.ts';
 
 type SoakSetting = Drawn & Age & { readonly sessionsMax: number };
 
@@ -35,9 +33,6 @@ export const soak = defineSoak({
     configured(full(setting), (protocol) =>
       aged(protocol, nodeOptions(full(setting)), setting.age),
     ),
-  invariants: (setting) => propertiesOf(full(setting)).invariants,
-  stepProperties: (setting) => propertiesOf(full(setting)).stepProperties,
-  timed: (setting) => timedOf(full(setting)),
   faults: { crashable: (setting) => [...full(setting).servers, ...full(setting).clients] },
   thinkTicks: [10, 30],
   load({ random, sequence, last }) {
@@ -67,10 +62,6 @@ export const soak = defineSoak({
     failoverTicks,
     // With fewer sessions than clients, a request may be refused once or twice.
     starvationTicks: 150,
-    // For each peer an entry and its commit, each with an answer, and the heartbeats of a client's pause. Twice, for expired sessions.
-    messagesPerOperation: ({ servers }) => 2 * (2 + (servers - 1) * (4 + 2)),
-    // One heartbeat and its answer for each peer. The measured interval may hold one more round.
-    messagesPerTickAtRest: ({ servers }) => (1.1 * 2 * (servers - 1)) / heartbeatTicks,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -8,7 +8,7 @@ import { handleAppendEntriesRequest } from '../../impl/raft/replication.ts';
 import { type Durable, entriesFrom, follower, lastIndex } from '../../impl/raft/server.ts';
 import { logBehind } from '../../impl/raft/snapshots.ts';
 import { changeBetween } from '../../impl/raft/storage.ts';
-import { bodyOf, durableOn, nodeOf, requestOf, statesWritten } from './abstraction.ts';
+import { bodyOf, durableOn, durablePart, nodeOf, requestOf, statesWritten } from './abstraction.ts';
 
 /** The actions that lead a server that is down from its earlier durable state to its current one. */
 export function survivors(
@@ -35,10 +35,6 @@ export function survivors(
 
 function isSame(a: Durable, b: Durable): boolean {
   return sameData(durablePart(a), durablePart(b));
-}
-
-function durablePart({ currentTerm, votedFor, log, snapshot }: Durable): Durable {
-  return { currentTerm, votedFor, log, snapshot };
 }
 
 /** The written states after `from` and up to `to`, each with the snapshot of `to`. */

@@ -13,7 +13,6 @@ import {
   openOperations,
   type World,
 } from 'lockstep/model';
-import type { Entry } from '../../impl/raft/command.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
 import { lastIndex, others, type Server } from '../../impl/raft/server.ts';
 import { transfer } from './moves.ts';
@@ -54,7 +53,7 @@ export function transfers(
 }
 
 function hasWritten({ log, currentTerm }: Server): boolean {
-  return log.some(({ term, command }: Entry) => term === currentTerm && command !== 'NoOp');
+  return log.some(({ term, command }) => term === currentTerm && command !== 'NoOp');
 }
 
 /** Each written value names its client and its call. */

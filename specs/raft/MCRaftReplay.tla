@@ -10,6 +10,20 @@ WithDeletes ==
   [client \in Client |->
     AllOperations[client] \cup [type : {"put"}, key : Key, value : {Nil}]]
 
+\* Leader Completeness over a whole run. A crash erases a commit index, but
+\* not the messages that have announced it.
+LeadersHaveCommits ==
+  \A s \in Server :
+    role[s] = "Leader" =>
+      /\ \A p \in Server :
+           currentTerm[p] <= currentTerm[s] =>
+             commitIndex[p] <= LastIndex(s) /\ Agree(s, p, commitIndex[p])
+      /\ \A m \in OfType("AppendEntriesRequest") :
+           m.term < currentTerm[s] =>
+             /\ m.leaderCommit <= LastIndex(s)
+             /\ m.prevLogIndex <= m.leaderCommit
+                  => Matches(s, m.prevLogIndex, m.prevLogTerm)
+
 \* The actions that must not be enabled when the code is at rest.
 Fairness ==
   \A s \in Server :

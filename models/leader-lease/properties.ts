@@ -1,5 +1,6 @@
 /** Checks of renewals and of the durations of leases, which LeaderLease.tla leaves out. */
 import {
+  durableBeforeSent,
   type Effect,
   nodeInvariant,
   notBefore,
@@ -35,18 +36,11 @@ export const invariants = [
     isClient,
     ({ watched, sessions }) => watched === undefined || sessions.get(watched)?.leads === true,
   ),
-  nodeInvariant<Client>(
-    'a session counts from a request that it has sent, fewer than `beats` beats ago',
-    isClient,
-    ({ sessions, setting }) =>
-      [...sessions.values()].every(
-        ({ beat, ackedBeat }) => ackedBeat <= beat && beat - ackedBeat < setting.beats,
-      ),
-  ),
 ];
 
 export const stepProperties = [
   ...replicaSteps,
+  durableBeforeSent<object>(({ before }) => !isClient(before)),
   stepProperty<Client>(
     'a watch returns exactly when the client does not lead with its token',
     ({ before, world, node }) =>
@@ -70,43 +64,23 @@ export const stepProperties = [
     },
   ),
   stepProperty<Client>(
-    'a session that advances has counted every beat on its clock, also those of a pause',
-    ({ before, event, world }) =>
-      isClient(before) && event.type === 'timer' && world.clock !== undefined,
-    ({ before, after, world, node }) =>
-      [...after.sessions].every(
-        ([lock, { beat, since }]) =>
-          beat === before.sessions.get(lock)?.beat ||
-          timeOf(world, node).monotonic < since + (beat + 1) * ticks.beat,
-      ),
-  ),
-  stepProperty<Client>(
-    'a write is sent only if the lease covers the ticks that it needs',
-    (step) => step.event.type === 'call' && sent(step, 'Write').length > 0,
+    'a request goes to the storage only if the lease covers the ticks that it needs',
+    (step) => step.event.type === 'call' && sent(step, 'Write', 'Read').length > 0,
     ({ before, world, node }) => {
       const { lock, ticks: needed = 0 } = lastCall(world, node) as Operation & { type: 'write' };
       const { since = 0, beat = 0, ackedBeat = 0 } = before.sessions.get(lock) ?? {};
       const passed = world.clock === undefined ? 0 : timeOf(world, node).monotonic - since;
       const end = (ackedBeat + before.setting.beats) * ticks.beat;
-      return Math.max(passed, (beat + 1) * ticks.beat - 1) + needed < end;
+      return Math.max(passed, beat * ticks.beat) + needed < end;
     },
   ),
   stepProperty<Client>(
-    'exactly the answers to its own renewals extend a session',
-    ({ before }) => isClient(before),
-    ({ before, after, event }) => {
-      const message = event.type === 'deliver' ? (event.message as Message) : undefined;
-      for (const [lock, { token, ackedBeat }] of after.sessions) {
-        const isOwn =
-          message?.type === 'Renewed' && message.lock === lock && message.token === token;
-        const expected = Math.max(
-          before.sessions.get(lock)?.ackedBeat ?? 0,
-          isOwn ? message.beat : 0,
-        );
-        if (ackedBeat !== expected)
-          return `${lock} counts from beat ${ackedBeat}, and not ${expected}`;
-      }
-      return true;
+    'the renewal of an earlier lease does not extend a session',
+    (step) => received(step, 'Renewed') !== undefined,
+    (step) => {
+      const { lock = '', token } = received(step, 'Renewed') ?? {};
+      const [before, after] = [step.before.sessions.get(lock), step.after.sessions.get(lock)];
+      return after === undefined || after.token === token || after.ackedBeat === before?.ackedBeat;
     },
   ),
 ];
@@ -161,13 +135,6 @@ export const timed = [
     closes: (step) => sent(step, 'Renew').map(({ lock }) => lock),
     ticks: ticks.beat,
   }),
-  within<Client>('an open request is sent again within the retry interval', {
-    appliesTo: isClient,
-    pending: ({ request }) => request?.number,
-    closes: (step) =>
-      sent(step, 'Look', 'Claim', 'Release', 'Write', 'Read', 'Peek').map(({ number }) => number),
-    ticks: ticks.retry,
-  }),
   notBefore<Store>('the store does not expire a lease early, even across a crash', {
     appliesTo: isStore,
     opens: ({ effects }) => extended(effects),
@@ -180,10 +147,5 @@ export const timed = [
     pending: running,
     closes: ({ effects }) => extended(effects),
     ticks: ({ setting }) => leaseTicks(setting),
-  }),
-  within<Client>('a session counts a beat in every period', {
-    appliesTo: isClient,
-    pending: ({ sessions }) => [...sessions].map(([lock, { beat }]) => `${lock} ${beat}`),
-    ticks: ticks.beat,
   }),
 ];

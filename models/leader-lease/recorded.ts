@@ -8,4 +8,22 @@ export const recorded = {
     "MCLeaderLeaseRefineWritesLarge.cfg": [301, 1368, 14],
     "MCSteadyClocks.cfg": [3966, 28972, 23],
   },
+  costs: {
+    "messagesPerOperation": 11,
+    "messagesPerOperationWithFault": 10.6,
+    "bytesPerOperation": 1140,
+    "bytesPerOperationWithFault": 1110,
+    "messagesPerTickInOutage": 4.46,
+    "messagesPerTickAtRest": 2.1,
+  },
+  mutants: {
+    "the storage has no fence": 17,
+    "a leader's read does not raise the fence": 100,
+    "a lease counts from its answer, and not from its request": 4,
+    "a leader counts timers, and does not read its clock": 180,
+    "a release ends whichever lease there is": 25,
+    "a lock lasts until it is given back": 2,
+    "Raft's leader replies before its record is committed": 171,
+    "a new leader of the store does not time the leases that it inherits": 206,
+  },
 };

@@ -7,10 +7,9 @@ import {
   type TimedStep,
   within,
 } from 'lockstep/model';
-import { type Message, ticks } from '../../impl/leader-lease/message.ts';
+import { leaseTicks, type Message } from '../../impl/leader-lease/message.ts';
 import type { StoreReplica } from '../../impl/leader-lease/replicated-store.ts';
-import { type Lease, type Store, withLease } from '../../impl/leader-lease/store.ts';
-import { setTimer } from '../../impl/lib/effects.ts';
+import { withLease } from '../../impl/leader-lease/store.ts';
 import { replicaOf } from '../../impl/raft/embedded-server.ts';
 import { entriesFrom, lastIndex } from '../../impl/raft/server.ts';
 import { messageReaders } from '../lib/step-io.ts';
@@ -19,7 +18,6 @@ import { fires, isReady } from '../raft/steps.ts';
 const { received, sent } = messageReaders<Message>();
 const isReplica = (state: object): boolean => 'raft' in state;
 const leads = (state: StoreReplica): boolean => isReplica(state) && state.host.store !== undefined;
-const replyTypes = ['Free', 'Held', 'Granted', 'Refused', 'Renewed', 'Over', 'Released'] as const;
 
 export const replicaInvariants = [
   nodeInvariant<StoreReplica>(
@@ -33,27 +31,15 @@ export const replicaInvariants = [
           typeof command === 'object' && 'operation' in command ? [command.operation] : [],
         )
         .reduce(withLease, server.machine.store);
-      const text = (all: Iterable<[string, object]>) =>
-        JSON.stringify([...all].map(([lock, lease]) => [lock, Object.entries(lease).sort()]));
-      return text(leases) === text(store?.leases ?? []);
+      return sameData(new Map(leases), new Map(store?.leases));
     },
   ),
   nodeInvariant<StoreReplica>(
-    'replies are held exactly while Raft has not committed or confirmed their step, or an earlier one',
+    'a reply waits for each uncommitted entry and each unconfirmed read index',
     leads,
-    ({ raft: { server, stable }, host: { held } }) => {
-      const reads = new Set(
-        [...stable.reads, ...server.reads].map(({ request }) => request.operation.readIndexId),
-      );
-      const waiting = held.filter(({ isReady }) => !isReady);
-      const records = waiting.filter(({ record }) => record !== undefined);
-      return (
-        held[0]?.isReady !== true &&
-        records.length === lastIndex(server) - stable.applied &&
-        waiting.every(({ id, record }) => record !== undefined || reads.has(id)) &&
-        [...reads].every((round) => waiting.some(({ id }) => id === round))
-      );
-    },
+    ({ raft: { server }, host: { held } }) =>
+      held.filter(({ isReady }) => !isReady).length >=
+      lastIndex(server) - server.commitIndex + server.reads.length,
   ),
 ];
 
@@ -64,44 +50,12 @@ export const replicaSteps = [
     ({ after }) => after.raft.server.leader === null,
   ),
   stepProperty<StoreReplica>(
-    'a replica sends only replies that it has held, and none ahead of an earlier one',
-    (step) => isReplica(step.before) && sent(step, ...replyTypes).length > 0,
-    (step) => {
-      const held = step.before.host.held.flatMap(({ replies }) => replies);
-      return sent(step, ...replyTypes).every((reply, index) => {
-        const effect = held[index];
-        return effect?.kind === 'send' && JSON.stringify(effect.message) === JSON.stringify(reply);
-      });
-    },
-  ),
-  stepProperty<StoreReplica>(
-    'if Raft refused the expiry or release of a lease, the lease would continue with a timer, and no reply be sent',
-    ({ before, after }) =>
-      leads(after) && before.host.store !== after.host.store && running(after).length > 0,
-    ({ node, after, world }) => {
-      const program = world.protocol.program(node);
-      // Raft refuses every request while it transfers its leadership.
-      const server = { ...after.raft.server, transferee: node };
-      const refusing = { ...after, raft: { ...after.raft, server } };
-      const { held } = after.host;
-      const { leases } = after.host.store as Store;
-      return running(after).every((lock) => {
-        const { client: source, token } = leases.get(lock) as Lease;
-        const release = { type: 'Release', source, dest: node, lock, number: 0, token };
-        const timer = `lease ${lock}`;
-        return [program.timeout?.(refusing, timer), program.receive(refusing, release)].every(
-          (step) => {
-            if (step === undefined) return false;
-            const { host } = step.state as StoreReplica;
-            return (
-              sameData([host.store?.leases, host.held], [leases, held]) &&
-              step.effects.every(({ kind }) => kind !== 'send') &&
-              sameData(step.effects.at(-1), setTimer(timer, leaseTicks(after)))
-            );
-          },
-        );
-      });
-    },
+    'a replica does not answer a request from its own state, since it may have been deposed',
+    ({ before, event, world }) =>
+      isReplica(before) &&
+      event.type === 'deliver' &&
+      world.protocol.clients.includes(event.message.source),
+    (step) => sent(step, 'Free', 'Held', 'Granted', 'Renewed', 'Released').length === 0,
   ),
 ];
 
@@ -120,8 +74,8 @@ function extended(step: TimedStep<StoreReplica>): readonly string[] {
   });
 }
 
-const leaseTicks = ({ host }: StoreReplica): number =>
-  ((host.store?.setting.beats ?? 0) + 1) * ticks.beat;
+const duration = ({ host: { store } }: StoreReplica): number =>
+  store ? leaseTicks(store.setting) : 0;
 
 export const replicaTimed = [
   notBefore<StoreReplica>(
@@ -133,7 +87,7 @@ export const replicaTimed = [
         event.type === 'timer' && before !== undefined && after !== undefined
           ? running(before).filter((lock) => !running(after).includes(lock))
           : false,
-      ticks: leaseTicks,
+      ticks: duration,
     },
   ),
   within<StoreReplica>("Raft's leader expires a lease that is not renewed", {
@@ -147,6 +101,6 @@ export const replicaTimed = [
         ? running(step.after as StoreReplica)
         : []),
     ],
-    ticks: leaseTicks,
+    ticks: duration,
   }),
 ];

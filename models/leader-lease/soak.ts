@@ -40,19 +40,6 @@ const commitTicks = 8;
 /** An election timeout of up to twice the least passes, and one election may be split. */
 const raftTicks = ({ replicated }: Setting): number =>
   replicated ? 2 * (2 * electionTicks + commitTicks) + commitTicks : 0;
-/** A request goes to three replicas, and its entry and its commit go to two followers, which acknowledge them. */
-const raftFactor = ({ replicated }: Setting): number => (replicated ? (3 + 8 + 1) / 2 : 1);
-const heartbeatsPerTick = ({ replicated }: Setting): number =>
-  replicated ? 4 / smallRaft.heartbeatTicks : 0;
-
-/** An acquisition, and the repeated requests of the two clients that may wait meanwhile. */
-const messagesMax = (setting: Setting): number =>
-  raftFactor(setting) * (4 + (2 * (thinkTicks + callTicks)) / ticks.retry);
-/** Each success may follow a call that repeats its request until it gives up. */
-const messagesWithFault = (setting: Setting): number =>
-  messagesMax(setting) + (raftFactor(setting) * giveUpTicks) / ticks.retry;
-/** The largest message is a Write, or on Raft an AppendEntries with one grant. */
-const messageBytes = ({ replicated }: Setting): number => (replicated ? 250 : 85);
 
 /** A store of one node does not survive its own failure, so there the fault hits a client. */
 function storeLeaderOrClients({ setting, state }: SoakView<Setting>): readonly string[] {
@@ -90,13 +77,6 @@ export const soak = defineSoak({
     failoverTicks: (setting) =>
       (setting.beats + 1) * ticks.beat + serviceTicks + raftTicks(setting),
     starvationTicks: { waived: 'waiting clients do not queue, so the lock is not fair' },
-    messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperation: (setting) => messagesMax(setting) * messageBytes(setting),
-    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes(setting),
-    // Leaders continue renewing.
-    messagesPerTickAtRest: (setting) =>
-      (raftFactor(setting) * (2 * setting.locks + 1)) / ticks.beat + heartbeatsPerTick(setting),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

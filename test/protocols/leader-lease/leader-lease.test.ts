@@ -1,70 +1,120 @@
-/** Options and names of locks are untrusted input, and compacted records mean the same as all of them. */
-import { describe, expect, test } from 'vitest';
-import { createWorld } from '../../../harness/simulation/start.ts';
-import { leaderLease } from '../../../impl/leader-lease/leader-lease.ts';
-import type { Protocol } from '../../../impl/protocol.ts';
-import { mapping } from '../../../models/leader-lease/mapping.ts';
-import { leadersOf } from '../../../models/leader-lease/steady-clocks.ts';
-import { acquire, read, write } from '../../../models/leader-lease/workload.ts';
-import { PlainStage } from '../../stage.ts';
+/** What the model does not reach: options, odd names, and replicas that are added to a store. Also the limit of the guarantee. */
+import { expect, test } from 'vitest';
+import {
+  arrive,
+  crash,
+  createWorld,
+  type Event,
+  loseAll,
+  type Move,
+  type Protocol,
+  reboot,
+  restart,
+  timer,
+  work,
+} from '../../../harness/model-api.ts';
+import { type LeaderLeaseOptions, leaderLease } from '../../../impl/leader-lease/leader-lease.ts';
+import { model } from '../../../models/leader-lease/model.ts';
+import { clients, nodes, replicas, smallRaft } from '../../../models/leader-lease/settings.ts';
+import { oneLeader } from '../../../models/leader-lease/steady-clocks.ts';
+import { acquire, read, release, write } from '../../../models/leader-lease/workload.ts';
+import { withInitialRecords } from '../../../models/lib/initial-records.ts';
+import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
+import { brokenByChance } from '../../generated-history.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
-const nodes = { store: 'store', storage: 'storage', clients: ['alice'] };
+const create = (options: Partial<LeaderLeaseOptions> = {}) =>
+  leaderLease({ ...nodes, clients, ...options });
+const servers = ['store', ...replicas];
+const all = work(...servers, 'storage', ...clients);
+const done = (...events: readonly Event[]) => events.flatMap((event) => [event, all]);
+const started = [all, ...done(timer('store', 'election'))];
 
-describe('the options', () => {
-  test('give each node a name of its own', () => {
-    expect(() => leaderLease({ ...nodes, storage: 'alice' })).toThrow(RangeError);
-  });
+function outputs(protocol: Protocol, ...moves: readonly (readonly (Move | Event)[])[]): unknown[] {
+  const { history } = playedOrThrow(createWorld(protocol, { strict: true }), moves.flat()).world;
+  return history.map(({ outcome }) => (outcome?.type === 'ok' ? outcome.output : outcome));
+}
 
-  test.each([0, 1.5, Number.NaN])('do not take %s beats', (beats) => {
-    expect(() => leaderLease({ ...nodes, beats })).toThrow(RangeError);
-  });
-});
-
-test('any text may be the name of a lock or a value, and locks do not know each other', () => {
-  const locks = ['', ' ', 'beat jobs', 'retry', 'constructor', '__proto__', 'Schloß\n'];
-  const stage = new PlainStage(createWorld(leaderLease(nodes), { strict: true }), mapping);
-  const calls = locks.flatMap((lock) => [
-    acquire('alice', lock),
-    write('alice', 1, lock, lock),
-    read('alice', lock),
-  ]);
-  for (const call of calls) {
-    stage.take(call);
-    for (;;) {
-      const [message] = stage.world.network.inFlight;
-      if (message === undefined) break;
-      stage.take({ type: 'deliver', message });
-    }
-  }
-  expect(stage.outcomes()).toEqual(
-    locks.flatMap((lock) => ['alice 1', 'alice true', `alice ${JSON.stringify(lock)}`]),
+test('invalid options are refused', () => {
+  expectRefusedOptions(
+    create,
+    [
+      [{ storage: 'alice' }, 'two nodes have one name'],
+      [{ replicas: ['store2', 'storage'] }, 'two nodes have one name'],
+      [{ beats: 0 }, 'beats must be'],
+      [{ beats: 1.5 }, 'beats must be'],
+    ],
+    [{ beats: 1 }],
   );
-  stage.take({ type: 'timer', node: 'store', timer: '' });
-  for (let beat = 0; beat < 3; beat++)
-    stage.take({ type: 'timer', node: 'alice', timer: 'beat beat jobs' });
-  const left = locks.filter((lock) => leadersOf(stage.world, lock).length > 0);
-  expect(left).toEqual(locks.filter((lock) => lock !== 'beat jobs'));
 });
 
-test('store and storage find the same state in their compacted records', () => {
-  const stage = new PlainStage(createWorld(leaderLease(nodes), { strict: true }), mapping);
-  for (const event of [acquire('alice'), write('alice', 1, 'a'), write('alice', 1, 'b')]) {
-    stage.take(event);
-    for (let message = stage.world.network.inFlight[0]; message !== undefined; ) {
-      stage.take({ type: 'deliver', message });
-      message = stage.world.network.inFlight[0];
-    }
-  }
-  stage.take({ type: 'timer', node: 'store', timer: 'jobs' });
-  stage.take(acquire('alice', 'other'));
-  stage.settle();
-  const protocol: Protocol = leaderLease(nodes);
-  for (const node of ['store', 'storage']) {
-    const { records = [] } = stage.world.nodes.get(node) ?? {};
-    const program = protocol.program(node);
-    const fewer = program.compacted?.(node, records) ?? [];
-    const stateOf = (from: readonly unknown[]) => program.start(node, from, new Map()).state;
-    expect(fewer.length).toBeGreaterThan(0);
-    expect(stateOf(fewer)).toEqual(stateOf(records));
-  }
+test.each(['', ' ', 'retry', '__proto__', 'Schloß\n'])('%j may name a lock', (lock) => {
+  const calls = done(acquire('alice', lock), write('alice', 1, lock, lock), read('bob', lock));
+  expect(outputs(create(), calls)).toEqual([1, true, lock]);
+});
+
+test('with arbitrary clocks there can be two leaders', () => {
+  expect(brokenByChance(model.replay, oneLeader(Infinity))).toBe('mutual exclusion');
+});
+
+test('a lease still ends after Raft had no room for its expiry', () => {
+  const protocol = create({ replicas, raft: { ...smallRaft, waitingMax: 1 } });
+  const claim = [
+    acquire('alice'),
+    ...arrive('Look store'),
+    work(...servers),
+    ...arrive('Free', 'Claim store'),
+  ];
+  const attempt = done(timer('store', 'lease jobs'), acquire('bob'));
+  expect(outputs(protocol, started, claim, attempt, attempt)).toEqual([1, null, 2]);
+});
+
+const oldRecords = [
+  { type: 'granted', lock: 'jobs', client: 'alice', number: 1, token: 1 },
+  { type: 'over', lock: 'jobs', token: 1 },
+  { type: 'granted', lock: 'other', client: 'carol', number: 1, token: 1 },
+];
+const migrated = withInitialRecords(
+  create({ replicas, raft: smallRaft }),
+  new Map([['store', oldRecords]]),
+);
+
+test('added replicas wait for the store that has the records, and continue from them', () => {
+  const failover = [
+    crash('store'),
+    all,
+    timer('store3', 'election'),
+    loseAll,
+    ...done(timer('store2', 'election')),
+  ];
+  const back = [
+    restart('store'),
+    ...started,
+    ...done(timer('bob', 'retry'), timer('store', 'heartbeat')),
+  ];
+  expect(
+    outputs(
+      migrated,
+      failover,
+      done(acquire('bob')),
+      back,
+      failover,
+      done(acquire('alice', 'other')),
+    ),
+  ).toEqual([2, null]);
+});
+
+test('a store imports its old records only once', () => {
+  const turns = Array.from({ length: 20 }, (_, turn) =>
+    done(acquire('bob'), release('bob', turn + 2)),
+  );
+  const moves = [started, ...turns, ...servers.map(reboot), started, done(acquire('alice'))];
+  expect(outputs(migrated, ...moves).at(-1)).toBe(22);
+});
+
+test('a store that has been replicated does not start alone', () => {
+  const { effects } = create()
+    .program('store')
+    .start('store', [], new Map([['control', '']]));
+  expect(effects).toMatchObject([{ kind: 'halt' }]);
 });

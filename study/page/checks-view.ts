@@ -1,17 +1,34 @@
 /** "What is checked", the part of a protocol's reference that is generated from its model. */
+import fc from 'fast-check';
+import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
+import { inVariation } from '../../harness/conformance/replay/variation.ts';
 import type { Model, ModelConfig } from '../../harness/conformance/model.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { sentence } from '../player/words.ts';
 import { plural } from './text.ts';
 
 export function checksView(model: Model, word: string): Markup {
-  const { configs, scenarios = [], invariants = [], stepProperties = [], timed = [] } = model;
+  const { configs, scenarios = [] } = model;
   const named = (title: string, all: readonly { readonly name: string }[]) =>
     all.length > 0 &&
     markup`<h3>${title}</h3><ul>${[...new Set(all.map(({ name }) => name))].map((name) => markup`<li>${sentence(name)}</li>`)}</ul>`;
   return markup`<p><code>npx lockstep verify ${word}</code> runs these checks. The larger configurations need <code>--thorough</code>.</p>${tableView(['check', 'what it covers'], methodsOf(model))}
-${named('Requirements on the code', [...invariants, ...stepProperties, ...timed])}${named('Requirements under load', model.soak?.checks ?? [])}${named('Scenarios', scenarios)}
+${named('Requirements on the code', requirementsOf(model))}${named('Requirements under load', model.soak?.checks ?? [])}${named('Scenarios', scenarios)}
 <h3>Configurations</h3><p>Choose one to run the model checker here.</p>${tableView(['configuration', 'expected result'], configs.map(configRow))}`;
+}
+
+/** Some models have a kind of requirement only in their drawn settings. `verify` reports a setting that throws. */
+function requirementsOf(model: Model): readonly { readonly name: string }[] {
+  const { settings } = model.replay;
+  let drawn = model;
+  orThrown(() => {
+    const [setting] = settings ? fc.sample(settings.draw(fc), { seed: 1, numRuns: 1 }) : [];
+    drawn = inVariation(model, { setting });
+    return undefined;
+  });
+  return (['invariants', 'stepProperties', 'timed'] as const).flatMap((kind) => [
+    ...((model[kind]?.length ? model : drawn)[kind] ?? []),
+  ]);
 }
 
 type Row = readonly [Markup | string, Markup | string | false | undefined];

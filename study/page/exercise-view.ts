@@ -41,7 +41,7 @@ function taskView(exercise: Exercise): Markup {
     return markup`<h2>Find the bug, and repair it</h2><p>After a change to <code>${bug.code?.functions[0]?.name}()</code>, a run ends like this:</p><p class="verdict">${findingView(harm, play)}</p><p>Press Check in the editor to step through that run. Then edit the function until all checks pass.</p><p><a class="button primary" href="#repair=${bug.slug}">Open the editor</a></p>`;
   const stops = keySteps(play);
   const { frame } = runPlayback(play, stops);
-  return markup`<h2>Which property does this run violate?</h2>${change}<ol class="events">${stops.map(
+  return markup`<h2>Which of the properties below does this run violate?</h2>${change}<ol class="events">${stops.map(
     (_, stop) => markup`<li>${wordsMarkup(frame(stop).sentence)}</li>`,
   )}</ol><ol class="choices" aria-live="polite">${choicesOf(play).map((choice) => choiceView(choice, exercise))}</ol>`;
 }

@@ -20,7 +20,7 @@ export function runsView(stories: readonly ScenarioData[], taught: readonly stri
   )}`;
 }
 
-/** The options by node. A group with many of them is folded. */
+/** The options by node, and last those of the network. A group with many of them is folded. */
 export function optionsView(options: readonly Option[]): Markup {
   const buttons = options.map(({ node, kind, label, event }, index) => {
     // Only their content tells two messages of one type apart.
@@ -31,7 +31,8 @@ export function optionsView(options: readonly Option[]): Markup {
     const view = markup`<button type="button" class="${kind}" data-option="${index}" title="${label}">${label}${content && markup` <small>${content}</small>`}</button>`;
     return { node, view };
   });
-  const groups = [...new Set(options.map(({ node }) => node))].sort().map((node) => {
+  const nodes = [...new Set(options.map(({ node }) => node))].sort();
+  const groups = nodes.sort((a, b) => Number(a === '') - Number(b === '')).map((node) => {
     const own = buttons.filter((each) => each.node === node).map(({ view }) => view);
     return markup`<div><dt>${node || 'network'}</dt><dd><p class="chips">${own.slice(0, optionsMax)}</p>${
       own.length > optionsMax &&

@@ -67,8 +67,10 @@ function worldView(frame: Frame): Markup {
     markup`<div class="widgets">${pictureView(picture, before)}${historyView(clients, other?.clients)}</div>`;
   if (correct === undefined) return side(frame, previous);
   const { differences } = correct;
+  const lookOf = ({ picture, clients }: View): string =>
+    JSON.stringify([picture, clients.map(({ outcome, to }) => [outcome, to])]);
   return markup`<div class="beside"><section><h4 class="with">With the bug</h4>${side(frame, previous, correct)}</section><section><h4 class="without">Without it, after the same events</h4>${side(correct, [], frame)}</section></div>${
-    frame.picture.length === 0 &&
+    (frame.picture.length === 0 || lookOf(frame) === lookOf(correct)) &&
     differences.length > 0 &&
     markup`<section class="widget"><h5>The state without the bug → with it</h5><div class="differences">${changeList(differences)}</div></section>`
   }`;

@@ -7,7 +7,7 @@ import { keyOf } from '../../harness/simulation/key.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import type { Bug, PropertyText } from './data.ts';
 import { stateOf } from './frames.ts';
-import { eventsOf, harmsIn, type Located } from './observe.ts';
+import { eventsOf, falseInvariants, harmsIn, type Located, observe } from './observe.ts';
 import { optionsIn } from './options.ts';
 import type { Play } from './player.ts';
 
@@ -46,16 +46,18 @@ export function exercisesOf(bugs: readonly PlayedBug[]): readonly Exercise[] {
 
 /** One property that the run violates, among up to two that it does not. Empty if either kind is missing. */
 export function choicesOf({ data, session, run, findings }: Play): readonly Choice[] {
-  if (session.infers || run.steps.some(({ after }) => !stateOf(session, after))) return [];
+  const states = run.steps.map(({ after }) => stateOf(session, after));
+  if (session.infers || states.includes(undefined)) return [];
+  const broken = states.flatMap((state) => falseInvariants(session.spec, state));
   const harms = harmsIn(findings);
   const all = data.properties.map((property) => ({
     ...property,
     violation: harms.find(({ found }) => property.names.includes(found.name)),
   }));
-  const isChecked = (name: string) =>
-    session.spec.invariants.includes(name) && !name.endsWith('TypeOK');
+  const holds = (name: string) =>
+    session.spec.invariants.includes(name) && !broken.includes(name) && !name.endsWith('TypeOK');
   const wrong = all
-    .filter(({ names, violation }) => !violation && names.every(isChecked))
+    .filter(({ names, violation }) => !violation && names.every(holds))
     .slice(0, 2);
   const right = all.find(({ violation }) => violation?.kind === 'invariant');
   if (right === undefined || wrong.length === 0) return [];
@@ -77,7 +79,11 @@ export function puzzleOf(play: Play): Puzzle | undefined {
   const steps = play.run.steps.slice(0, Math.min(...harms.map(({ index }) => index)) + 1);
   const hidden = steps.findLastIndex(({ before, event }) => buttonFor(play, before, event) < 0);
   const given = Math.max(1, hidden + 1, steps.length - eventsLeftMax);
-  return given < steps.length - 1 ? { events: eventsOf({ steps }), given } : undefined;
+  const events = eventsOf({ steps });
+  if (steps.length - given < 2) return undefined;
+  // Clients are checked at the end of a run, so the given events may have harmed one already.
+  const { findings } = observe(play, { events: events.slice(0, given) });
+  return harmsIn(findings).length === 0 ? { events, given } : undefined;
 }
 
 function buttonFor({ session }: Play, world: World, event: Event): number {

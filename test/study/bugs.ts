@@ -84,7 +84,7 @@ export function testExercises(site: Site, name: string, page: () => Page): void 
     await begin('break', context);
     await clickFor(page(), '.exercise .primary');
     const count = Number(/(\d+) events are/.exec(await textOf(page(), '#banner .task'))?.[1]);
-    for (let taken = 0; taken < count; taken++) {
+    for (let taken = 0; taken < count && (await page().$('#banner .task')); taken++) {
       const [option] = await attributesOf(page(), '#banner [data-hint]', 'data-hint');
       await clickFor(page(), `#options [data-option="${option}"]`);
     }

@@ -12,24 +12,34 @@ import { Coverage } from '../../harness/conformance/replay/coverage.ts';
 import { plans } from '../../harness/conformance/replay/plan.ts';
 import { failingScenario } from '../../harness/conformance/replay/play-scenario.ts';
 import { replay } from '../../harness/conformance/replay/replay.ts';
-import { checksOf, runOnce, startRun, unchecked } from '../../harness/conformance/replay/run.ts';
+import {
+  type Checks,
+  checksOf,
+  runOnce,
+  startRun,
+  unchecked,
+} from '../../harness/conformance/replay/run.ts';
 import { variationOf } from '../../harness/conformance/replay/variation.ts';
 import type { Scenario } from '../../harness/conformance/scenario.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
 import type { Script } from '../player/data.ts';
-import { type Bound, clientChecks, eventsOf } from '../player/observe.ts';
+import { type Bound, eventsOf } from '../player/observe.ts';
 
 /** The histories that are tried for a mutant without a hint. */
 const unhintedMax = 20;
-const continuationsMax = 4;
+const continuationsMax = 3;
 /** A continuation chooses this many events, and then settles for as many. */
 const continuedMax = 50;
+
+const noChecks = (model: Model): Checks => ({
+  ...unchecked(checksOf(model)),
+  condition: undefined,
+});
 
 /** The events of a scenario, as far as they can happen, whatever the checks find. */
 export function scenarioScript({ model, session }: Bound, scenario: Scenario): Script {
   let events: Script['events'] = [];
-  const checks = { ...unchecked(checksOf(model)), condition: undefined };
-  failingScenario(session, checks, [{ ...scenario, wrong: () => undefined }], (run) => {
+  failingScenario(session, noChecks(model), [{ ...scenario, wrong: () => undefined }], (run) => {
     events = eventsOf(run);
   });
   return { events };
@@ -55,7 +65,7 @@ export function failingHistory(
 
 /** A check usually notices a bug at a refused step, long before a client could. From there the run goes on at random. */
 export function* continuations({ model, session }: Bound, first: Script): Generator<Script> {
-  const checks = clientChecks({
+  const checks = noChecks({
     ...model,
     replay: { ...model.replay, settleEventsMax: continuedMax },
   });

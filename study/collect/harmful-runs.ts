@@ -31,6 +31,9 @@ export interface Versions {
 
 export type Runs = Pick<Bug, 'script' | 'shortRun' | 'harm'>;
 
+/** A run that needs more events than this, hidden ones included, will not become short enough. The searches give up there. */
+const causesMax = 60;
+
 type Pair = readonly [faulty: Bound, correct: Bound];
 
 function pairOf({ faulty, correct, spec }: Versions, script: Script = { events: [] }): Pair {
@@ -62,7 +65,7 @@ export function searched(mutant: Mutant, versions: Versions, known: Runs): Runs 
   const first =
     failingHistory(versions.faulty, mutant.shownBy, versions.spec) ??
     (known.script && known.harm === undefined ? { events: known.script.events } : undefined);
-  if (first === undefined) return {};
+  if (first === undefined || first.events.length > 2 * causesMax) return {};
   const pair = pairOf(versions, first);
   for (const script of continuations(pair[0], first)) {
     const { run, findings } = observe(pair[0], script);
@@ -141,9 +144,6 @@ function untilHarm(steps: Steps, attempt: Attempt): Steps {
   return steps.slice(0, high);
 }
 
-/** Shrinking gives up once this many steps have proved necessary. */
-const causesMax = 3 * shownStepsMax;
-
 /**
  * Removes the steps that the harm does not need, in a few passes from the end. Unlike the shrinker of failures,
  * it plays only what follows a removed step, which keeps the build short.
@@ -152,7 +152,7 @@ function causesOf(all: Steps, attempt: Attempt): Steps {
   let steps = all;
   for (const size of [16, 1, 2, 1]) {
     for (let end = steps.length; end > 0; end -= size) {
-      if (size === 1 && steps.length - end > causesMax) return steps;
+      if (steps.length - end > (size === 1 ? 1 : 3) * causesMax) return steps;
       steps = attempt(steps.slice(0, Math.max(0, end - size)), steps.slice(end)) ?? steps;
     }
   }

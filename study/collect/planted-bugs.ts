@@ -1,5 +1,4 @@
 /** The named mutants of a model, each with its change, and with a run if one shows its harm. */
-import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Model } from '../../harness/conformance/model.ts';
 import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
 import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
@@ -11,7 +10,6 @@ import {
 import { transpile } from '../../harness/conformance/mutants/transpile.ts';
 import { moduleHost } from '../../harness/files.ts';
 import { type Home, loadFor } from '../../harness/home.ts';
-import { ProgramError } from '../../harness/simulation/program-error.ts';
 import type { Bug, ChangedFunction, Patch } from '../player/data.ts';
 import { patchBetween } from '../player/patches.ts';
 import { slugsOf } from '../player/words.ts';
@@ -45,9 +43,8 @@ export async function collectBugs(model: Model, home: Home): Promise<readonly Bu
           ...each.runs,
           ...find(each.mutant, { faulty, correct: model, spec }, each.runs),
         };
-      } catch (error) {
-        // The nodes fail to start, or start in a state that the mapping cannot read, so there is no run.
-        if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;
+      } catch {
+        // Faulty code may fail to start, or reach a state in which the model's own functions throw. It then has no run.
       }
     }
   }

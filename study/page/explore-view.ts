@@ -32,13 +32,15 @@ export function optionsView(options: readonly Option[]): Markup {
     return { node, view };
   });
   const nodes = [...new Set(options.map(({ node }) => node))].sort();
-  const groups = nodes.sort((a, b) => Number(a === '') - Number(b === '')).map((node) => {
-    const own = buttons.filter((each) => each.node === node).map(({ view }) => view);
-    return markup`<div><dt>${node || 'network'}</dt><dd><p class="chips">${own.slice(0, optionsMax)}</p>${
-      own.length > optionsMax &&
-      markup`<details><summary>${own.length - optionsMax} more</summary><p class="chips">${own.slice(optionsMax)}</p></details>`
-    }</dd></div>`;
-  });
+  const groups = nodes
+    .sort((a, b) => Number(a === '') - Number(b === ''))
+    .map((node) => {
+      const own = buttons.filter((each) => each.node === node).map(({ view }) => view);
+      return markup`<div><dt>${node || 'network'}</dt><dd><p class="chips">${own.slice(0, optionsMax)}</p>${
+        own.length > optionsMax &&
+        markup`<details><summary>${own.length - optionsMax} more</summary><p class="chips">${own.slice(optionsMax)}</p></details>`
+      }</dd></div>`;
+    });
   return markup`<dl>${groups}</dl>`;
 }
 

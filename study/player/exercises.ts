@@ -56,9 +56,7 @@ export function choicesOf({ data, session, run, findings }: Play): readonly Choi
   }));
   const holds = (name: string) =>
     session.spec.invariants.includes(name) && !broken.includes(name) && !name.endsWith('TypeOK');
-  const wrong = all
-    .filter(({ names, violation }) => !violation && names.every(holds))
-    .slice(0, 2);
+  const wrong = all.filter(({ names, violation }) => !violation && names.every(holds)).slice(0, 2);
   const right = all.find(({ violation }) => violation?.kind === 'invariant');
   if (right === undefined || wrong.length === 0) return [];
   return wrong.toSpliced(run.steps.length % (wrong.length + 1), 0, right);

@@ -2,8 +2,8 @@
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { json, type Shape } from '../lib/validation/shape.ts';
 import type { Effect, Envelope, NodeId, Outcome, Step } from '../protocol.ts';
-import { clientProgram, type Client as RaftClient } from '../raft/client.ts';
 import type { Message as RaftMessage } from '../raft/message.ts';
+import { clientProgram, type Client as RaftClient } from '../raft/sessions/client.ts';
 import { mapSnapshot, type StateMachine, type Store } from '../raft/state-machine.ts';
 import { type Commit, commit, list, lookUp, remove } from './blob-index.ts';
 import type { Config } from './limits.ts';

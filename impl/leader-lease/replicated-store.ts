@@ -19,10 +19,10 @@ import {
   type Replica,
   readIndex,
 } from '../raft/embedded-server.ts';
-import { firstMachine } from '../raft/machine.ts';
 import { lastIndex } from '../raft/server.ts';
+import { firstMachine } from '../raft/sessions/machine.ts';
 import { mapSnapshot } from '../raft/state-machine.ts';
-import { encodeControl } from '../raft/storage.ts';
+import { encodeControl } from '../raft/storage/storage.ts';
 import {
   type LeaseEffect,
   type LeaseRecord,

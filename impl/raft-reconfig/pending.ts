@@ -7,10 +7,10 @@
  */
 import type { NodeId } from '../protocol.ts';
 import type { Configuration, SessionRequest } from '../raft/command.ts';
-import { hasSession, isNew } from '../raft/machine.ts';
 import { isQuorumOf } from '../raft/membership/configuration.ts';
-import { type NamedStep, named } from '../raft/named-step.ts';
+import { type NamedStep, named } from '../raft/node/named-step.ts';
 import { entriesFrom, lastIndex, type PendingChange, type Server } from '../raft/server.ts';
+import { hasSession, isNew } from '../raft/sessions/machine.ts';
 import { type Change, objection, without } from './change.ts';
 import { addLearner, enterJoint, mayChange, promoteLearner, removeServer } from './configure.ts';
 

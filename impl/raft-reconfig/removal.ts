@@ -6,7 +6,7 @@
 import type { NodeId } from '../protocol.ts';
 import { stepDown } from '../raft/election.ts';
 import { isMember, isVoter } from '../raft/membership/configuration.ts';
-import { type NamedStep, named } from '../raft/named-step.ts';
+import { type NamedStep, named } from '../raft/node/named-step.ts';
 import { electionTicks, type Server, type ServerStep } from '../raft/server.ts';
 
 function isRemovedLeader({

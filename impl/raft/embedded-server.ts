@@ -10,12 +10,12 @@ import type { Effect, Envelope, NodeId, Program, Step, Time } from '../protocol.
 import { undeclaredTime } from '../protocol.ts';
 import type { Opaque } from './command.ts';
 import type { Message } from './message.ts';
-import type { NamedStep } from './named-step.ts';
-import { advance, type Input } from './node.ts';
-import type { Node, NodeOptions } from './node-state.ts';
+import type { NamedStep } from './node/named-step.ts';
+import { advance, type Input } from './node/node.ts';
+import type { Node, NodeOptions } from './node/node-state.ts';
+import { serverProgram, withTimers } from './node/server-program.ts';
 import { type RaftOptions, serverOptions } from './options.ts';
 import { entryAt, lastIndex, type Read, type Server, termAt } from './server.ts';
-import { serverProgram, withTimers } from './server-program.ts';
 import type { StateMachine } from './state-machine.ts';
 
 /** Commands are JSON values. The optional parts are needed only if Raft's own clients (client.ts) use the group too. */

@@ -11,7 +11,7 @@ import {
 } from '../lib/validation/shape.ts';
 import type { Answer, Operation, Value } from './command.ts';
 import { type ApplyContext, mapSnapshot, type StateMachine } from './state-machine.ts';
-import { bytesPerWeight, entryWeight, pairWeight, totalWeight } from './weight.ts';
+import { bytesPerWeight, entryWeight, pairWeight, totalWeight } from './storage/weight.ts';
 
 /** Present keys only. */
 type Values = ReadonlyMap<string, NonNullable<Value>>;

@@ -6,9 +6,9 @@
 import { type Data, encodeJson } from '../lib/codec/cbor.ts';
 import { json, oneOf, refined, validator, variants } from '../lib/validation/shape.ts';
 import type { Protocol } from '../protocol.ts';
-import { clientProgram } from './client.ts';
+import { serverProgram } from './node/server-program.ts';
 import { clusterOptions, operationRoom, type RaftOptions, serverOptions } from './options.ts';
-import { serverProgram } from './server-program.ts';
+import { clientProgram } from './sessions/client.ts';
 import type { StateMachine } from './state-machine.ts';
 import type { Transfer } from './transfer.ts';
 

@@ -5,11 +5,11 @@
  */
 import type { NodeId } from '../protocol.ts';
 import type { RaftEffect } from './message.ts';
-import { type NamedStep, named } from './named-step.ts';
+import { type NamedStep, named } from './node/named-step.ts';
 import { appendEntries } from './replication.ts';
 import { entriesFrom, lastIndex, replicas, type Server } from './server.ts';
-import { type ChunkSizes, installSnapshot, sendChunk } from './snapshots.ts';
-import { entryWeight, firstWithin } from './weight.ts';
+import { type ChunkSizes, installSnapshot, sendChunk } from './snapshots/snapshots.ts';
+import { entryWeight, firstWithin } from './storage/weight.ts';
 
 export interface SendingOptions extends ChunkSizes {
   /** How many entries one message may carry. */

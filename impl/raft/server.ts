@@ -5,7 +5,6 @@
  */
 import type { Bytes, NodeId, Step } from '../protocol.ts';
 import type { Configuration, Entry, Opaque, Request, SessionRequest } from './command.ts';
-import { firstMachine, type Machine } from './machine.ts';
 import {
   type Configured,
   configurationOf,
@@ -14,6 +13,7 @@ import {
   latestConfiguration,
 } from './membership/configuration.ts';
 import type { Pair, RaftEffect } from './message.ts';
+import { firstMachine, type Machine } from './sessions/machine.ts';
 import type { Store } from './state-machine.ts';
 
 /** The machine after the entries up to an index. */

@@ -9,7 +9,7 @@ import type { Actions, NodeId } from '../protocol.ts';
 import { becomeCandidate } from './election.ts';
 import { mayCampaign } from './membership/configuration.ts';
 import type { TimeoutNowRequest } from './message.ts';
-import { type NamedStep, named } from './named-step.ts';
+import { type NamedStep, named } from './node/named-step.ts';
 import { electionTicks, lastIndex, type Server, type ServerStep } from './server.ts';
 
 /** The operator's command. */

@@ -20,7 +20,7 @@ import type { Message, Operation, Output, Setting } from './message.ts';
 export interface Client extends ClientState<OpenRequest> {
   /** The session token. A crash ends the session, and the next one begins with 0. */
   readonly seen: number;
-  /** The log index at which its Raft session began: see impl/raft/machine.ts. */
+  /** The log index at which its Raft session began: see impl/raft/sessions/machine.ts. */
   readonly opened: number;
   /** The presumed leader. */
   readonly leader: NodeId;

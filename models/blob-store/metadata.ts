@@ -2,7 +2,7 @@
 import type { World } from 'lockstep/model';
 import type { Blob } from '../../impl/blob-store/blob-index.ts';
 import type { Extent } from '../../impl/blob-store/stream-manager.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import type { Store } from '../../impl/raft/state-machine.ts';
 import { isManager } from './cluster.ts';
 import type { SingleServer } from './single-server.ts';

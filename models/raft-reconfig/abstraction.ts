@@ -9,9 +9,9 @@ import {
 } from 'lockstep/model';
 import type { Configuration } from '../../impl/raft/command.ts';
 import type { Message } from '../../impl/raft/message.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { follower, type Server } from '../../impl/raft/server.ts';
-import { lastState, recover } from '../../impl/raft/storage.ts';
+import { lastState, recover } from '../../impl/raft/storage/storage.ts';
 import { durableServer, type Fact } from './history.ts';
 import { optionsOf } from './scopes.ts';
 

@@ -2,14 +2,14 @@
  * History variables. The specification remembers every leader's log and commit index, which servers forget in snapshots,
  * truncations and crashes. So in the simulator each server also persists these facts as records, which it never reads.
  *
- * The specification sees a step when it is durable (impl/raft/node.ts). A leader's snapshot is durable one sync before the
+ * The specification sees a step when it is durable (impl/raft/node/node.ts). A leader's snapshot is durable one sync before the
  * step that installs it is released, so that step counts early.
  */
 import type { Effect, Program, Protocol, Step } from 'lockstep/model';
 import type { Configuration, Entry } from '../../impl/raft/command.ts';
-import type { NamedStep } from '../../impl/raft/named-step.ts';
-import { advance, type Input } from '../../impl/raft/node.ts';
-import type { Node, NodeOptions } from '../../impl/raft/node-state.ts';
+import type { NamedStep } from '../../impl/raft/node/named-step.ts';
+import { advance, type Input } from '../../impl/raft/node/node.ts';
+import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
 import { entryAt, lastIndex, type Server, termAt } from '../../impl/raft/server.ts';
 
 export type Fact = { readonly term: number; readonly index: number } & (

@@ -1,6 +1,6 @@
 /** The picture of membership changes: the logs, and the members that each server counts. */
 import type { Lesson, Widget, World } from 'lockstep/model';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { type Drawn, listCell, nodesWith, rowOf } from '../lib/picture.ts';
 import { logsOf } from '../raft/lesson.ts';
 

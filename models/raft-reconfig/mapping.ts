@@ -1,8 +1,8 @@
 /** The actions of RaftReconfig.tla for each event. Raft's own model checks the messages; here only their effects count. */
 import { type ActionOf, defineSignature, type MappingContext } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
-import type { Input } from '../../impl/raft/node.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Input } from '../../impl/raft/node/node.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { inputsOf } from '../raft/instant-disk.ts';
 import { sent } from '../raft/steps.ts';
 import { abstraction, isDown, roleOf } from './abstraction.ts';

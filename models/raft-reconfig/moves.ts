@@ -9,7 +9,7 @@ import {
   type World,
   work,
 } from 'lockstep/model';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import type { Server } from '../../impl/raft/server.ts';
 import { elect } from '../raft/moves.ts';
 import { replayedSetting } from './scopes.ts';

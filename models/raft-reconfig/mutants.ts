@@ -127,7 +127,9 @@ export const mutants: readonly Mutant[] = [
     name: 'a snapshot loses the membership',
     source: 'Ongaro 2014, section 5.1',
     harm: 'After a restart the server counts the first voters, so writes can be lost.',
-    code: [patch('impl/raft/codec.ts', 'machineOfData', '...rest };', 'ended: rest.ended };')],
+    code: [
+      patch('impl/raft/storage/codec.ts', 'machineOfData', '...rest };', 'ended: rest.ended };'),
+    ],
     shownBy: 'a snapshot carries the membership, also over a restart',
   },
   {

@@ -1,7 +1,7 @@
 /** Properties of what RaftReconfig.tla leaves out: who campaigns, who receives the log, and what becomes of removed servers. */
 import { type NodeId, nodeInvariant, sameData, stepProperty } from 'lockstep/model';
-import type { Node, NodeOptions } from '../../impl/raft/node-state.ts';
-import { fire, react } from '../../impl/raft/reaction.ts';
+import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
+import { fire, react } from '../../impl/raft/node/reaction.ts';
 import { lastIndex, others } from '../../impl/raft/server.ts';
 import { nodeOptions } from '../../impl/raft-reconfig/raft-reconfig.ts';
 import { fires, isReady, isServer, leads, sent } from '../raft/steps.ts';

@@ -3,11 +3,11 @@
  * other requests in the state that a leader has reached.
  */
 import { type NodeId, type NodeStep, sameData, stepProperty } from 'lockstep/model';
-import type { Client } from '../../impl/raft/client.ts';
 import type { SessionRequest } from '../../impl/raft/command.ts';
-import type { Node, NodeOptions } from '../../impl/raft/node-state.ts';
-import { fire, react } from '../../impl/raft/reaction.ts';
+import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
+import { fire, react } from '../../impl/raft/node/reaction.ts';
 import { entryAt, lastIndex, type PendingChange, type Server } from '../../impl/raft/server.ts';
+import type { Client } from '../../impl/raft/sessions/client.ts';
 import type { Change, Members } from '../../impl/raft-reconfig/change.ts';
 import { fires, isServer, leads, received } from '../raft/steps.ts';
 import { changed } from './object.ts';

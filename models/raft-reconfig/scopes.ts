@@ -1,6 +1,6 @@
 /** The clusters in which membership changes are checked. */
 import type { Protocol, World } from 'lockstep/model';
-import type { NodeOptions } from '../../impl/raft/node-state.ts';
+import type { NodeOptions } from '../../impl/raft/node/node-state.ts';
 import {
   nodeOptions,
   type RaftReconfigOptions,

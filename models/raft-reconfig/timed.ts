@@ -1,6 +1,6 @@
 /** The durations of membership changes, in election timeouts of 20 ticks. */
 import { notBefore, within } from 'lockstep/model';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { fires, isServer, leads } from '../raft/steps.ts';
 import { isRemovedLeader } from './views.ts';
 

@@ -1,7 +1,7 @@
 /** Predicates on a server, for the properties. They read the log, and use none of the implementation's own helpers. */
 import type { NodeStep } from 'lockstep/model';
 import type { Configuration } from '../../impl/raft/command.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { type Server, termAt } from '../../impl/raft/server.ts';
 import { leads } from '../raft/steps.ts';
 

@@ -9,7 +9,7 @@ import {
   type World,
 } from 'lockstep/model';
 import { isJoint, isMember, isQuorumOf } from '../../impl/raft/membership/configuration.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { lastIndex, type Server } from '../../impl/raft/server.ts';
 import { type Change, membersOf, without } from '../../impl/raft-reconfig/change.ts';
 import { transfers } from '../raft/workload.ts';

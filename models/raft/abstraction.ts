@@ -15,12 +15,9 @@ import {
 } from 'lockstep/model';
 import { type BlockTaken, lastNumber } from '../../impl/lib/client/request-numbers.ts';
 import { controlFile } from '../../impl/lib/control-file.ts';
-import { heldLength, machineOfChunks, nothingHeld, withChunk } from '../../impl/raft/chunks.ts';
-import type { Client } from '../../impl/raft/client.ts';
 import type { Entry, Request } from '../../impl/raft/command.ts';
-import type { Machine } from '../../impl/raft/machine.ts';
 import type { InstallSnapshotRequest, Message } from '../../impl/raft/message.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import {
   type Durable,
   follower,
@@ -29,7 +26,15 @@ import {
   type Server,
   type Snapshot,
 } from '../../impl/raft/server.ts';
-import { lastState, recover, statesOf } from '../../impl/raft/storage.ts';
+import type { Client } from '../../impl/raft/sessions/client.ts';
+import type { Machine } from '../../impl/raft/sessions/machine.ts';
+import {
+  heldLength,
+  machineOfChunks,
+  nothingHeld,
+  withChunk,
+} from '../../impl/raft/snapshots/chunks.ts';
+import { lastState, recover, statesOf } from '../../impl/raft/storage/storage.ts';
 import { optionsOf, type Setting, settingOf } from './scopes.ts';
 
 export function abstraction(world: World): Readonly<Record<string, unknown>> {

@@ -4,8 +4,8 @@
  */
 import type { Effect, Program, Protocol, Step, World } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
-import { advance, type Input } from '../../impl/raft/node.ts';
-import type { Node, NodeOptions } from '../../impl/raft/node-state.ts';
+import { advance, type Input } from '../../impl/raft/node/node.ts';
+import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
 
 const storage: readonly string[] = ['write', 'truncate', 'rename', 'remove', 'sync'];
 const instant = new WeakSet<Protocol['program']>();

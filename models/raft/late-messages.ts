@@ -4,8 +4,8 @@
  */
 import { sameData, stepProperty } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
-import type { Node, NodeOptions } from '../../impl/raft/node-state.ts';
-import { installed, react } from '../../impl/raft/reaction.ts';
+import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
+import { installed, react } from '../../impl/raft/node/reaction.ts';
 import { entriesFrom, lastIndex, lastTerm, type Server, termAt } from '../../impl/raft/server.ts';
 import { type MessageOf, received, sent } from './steps.ts';
 

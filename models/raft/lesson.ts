@@ -1,7 +1,7 @@
 /** The picture of Raft: the log of each server. */
 import type { Cell, Lesson, Widget } from 'lockstep/model';
 import type { Entry } from '../../impl/raft/command.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { type Drawn, nodesWith, operationText, rowOf, toneOf } from '../lib/picture.ts';
 
 const roles = {

@@ -1,6 +1,6 @@
 /**
  * Maps events to the actions of specs/raft/Raft.tla. The specification sees a step only when it is durable, so many events map to
- * no action, and the end of a sync to several. The mapping calls the pure function `advance` (impl/raft/node.ts) again, which
+ * no action, and the end of a sync to several. The mapping calls the pure function `advance` (impl/raft/node/node.ts) again, which
  * returns the released steps.
  */
 import {
@@ -12,9 +12,9 @@ import {
   stutter,
 } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
-import type { NamedStep } from '../../impl/raft/named-step.ts';
-import { advance, type Input } from '../../impl/raft/node.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { NamedStep } from '../../impl/raft/node/named-step.ts';
+import { advance, type Input } from '../../impl/raft/node/node.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import type { Durable, Read } from '../../impl/raft/server.ts';
 import { abstraction, bodyOf, durableOn, nodeOf, plain, readOf, viewOf } from './abstraction.ts';
 import { inputsOf } from './instant-disk.ts';

@@ -14,7 +14,7 @@ import {
   work,
 } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import type { Transfer } from '../../impl/raft/transfer.ts';
 
 export const servers = ['s1', 's2', 's3'];

@@ -4,10 +4,10 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 const election = 'impl/raft/election.ts';
 const replication = 'impl/raft/replication.ts';
 const server = 'impl/raft/server.ts';
-const service = 'impl/raft/service.ts';
-const machine = 'impl/raft/machine.ts';
-const codec = 'impl/raft/codec.ts';
-const node = 'impl/raft/node.ts';
+const service = 'impl/raft/sessions/service.ts';
+const machine = 'impl/raft/sessions/machine.ts';
+const codec = 'impl/raft/storage/codec.ts';
+const node = 'impl/raft/node/node.ts';
 
 export const mutants: readonly Mutant[] = [
   {

@@ -1,9 +1,9 @@
 /** Clusters for the soak whose terms and log indexes are about to gain a digit or a byte, or to pass 2^31 or 2^32. */
 import type { FastCheck, Program, Protocol } from 'lockstep/model';
 import { controlFile } from '../../impl/lib/control-file.ts';
-import type { NodeOptions } from '../../impl/raft/node-state.ts';
+import type { NodeOptions } from '../../impl/raft/node/node-state.ts';
 import { nothingDurable } from '../../impl/raft/server.ts';
-import { encodeControl } from '../../impl/raft/storage.ts';
+import { encodeControl } from '../../impl/raft/storage/storage.ts';
 
 export interface Age {
   /** The term and the log index at which the servers start; default 0. */

@@ -7,9 +7,9 @@ import {
   stepProperty,
   within,
 } from 'lockstep/model';
-import type { Node, NodeOptions } from '../../impl/raft/node-state.ts';
+import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
 import { electionTicks } from '../../impl/raft/server.ts';
-import { entryWeight, pairWeight, totalWeight } from '../../impl/raft/weight.ts';
+import { entryWeight, pairWeight, totalWeight } from '../../impl/raft/storage/weight.ts';
 import { durableOn, durablePart, nodeOf } from './abstraction.ts';
 import { lateMessages, lateSnapshots } from './late-messages.ts';
 import type { Setup } from './scopes.ts';

@@ -4,7 +4,7 @@
  */
 import { call, callsOf, type Event, type RefineScopeDefinition, type World } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { nodeOf } from './abstraction.ts';
 import { handTo, withInstantDisk } from './instant-disk.ts';
 import { configured, refined, refinedRaft, sectorBytes, settingOf } from './scopes.ts';

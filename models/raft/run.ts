@@ -1,6 +1,6 @@
 /** The cluster of `lockstep run`: default sizes, and an endless workload. */
 import { type KvInput, type NodeId, nodeNames, type RunScopeDefinition } from 'lockstep/model';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { configured, replayedRaft } from './scopes.ts';
 import { transfers, workload } from './workload.ts';
 

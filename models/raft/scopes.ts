@@ -1,6 +1,6 @@
 /** The clusters in which Raft is checked, and the options that the mapping needs for each. */
 import { type Protocol, setupOf, type World, withSetup } from 'lockstep/model';
-import type { NodeOptions } from '../../impl/raft/node-state.ts';
+import type { NodeOptions } from '../../impl/raft/node/node-state.ts';
 import { nodeOptions, type RaftOptions, raft } from '../../impl/raft/raft.ts';
 
 export interface Setting extends RaftOptions {

@@ -6,12 +6,12 @@ import {
   type NodeId,
   type World,
 } from 'lockstep/model';
-import type { Client } from '../../impl/raft/client.ts';
 import type { SessionRequest } from '../../impl/raft/command.ts';
 import type { Message } from '../../impl/raft/message.ts';
-import type { NamedStep } from '../../impl/raft/named-step.ts';
-import type { Input } from '../../impl/raft/node.ts';
+import type { NamedStep } from '../../impl/raft/node/named-step.ts';
+import type { Input } from '../../impl/raft/node/node.ts';
 import { entryAt, type Server } from '../../impl/raft/server.ts';
+import type { Client } from '../../impl/raft/sessions/client.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { nodeOf, viewOf } from './abstraction.ts';
 import { releasedSteps } from './mapping.ts';

@@ -1,6 +1,6 @@
 /** The soak of Raft. Snapshots are frequent, so logs are cut and a follower that was away needs a transfer. */
 import { defineSoak, type KvInput, type SoakView, sameData } from 'lockstep/model';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { nodeOptions, raft } from '../../impl/raft/raft.ts';
 import { lastIndex, others, type Server } from '../../impl/raft/server.ts';
 import { transfer } from './moves.ts';

@@ -1,7 +1,7 @@
 /** Predicates on steps, for the properties of Raft. */
 import type { Effect, Event } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;
 

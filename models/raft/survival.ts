@@ -6,8 +6,8 @@ import { type NodeId, type SpecAction, sameData, type World } from 'lockstep/mod
 import type { Message } from '../../impl/raft/message.ts';
 import { handleAppendEntriesRequest } from '../../impl/raft/replication.ts';
 import { type Durable, entriesFrom, follower, lastIndex } from '../../impl/raft/server.ts';
-import { logBehind } from '../../impl/raft/snapshots.ts';
-import { changeBetween } from '../../impl/raft/storage.ts';
+import { logBehind } from '../../impl/raft/snapshots/snapshots.ts';
+import { changeBetween } from '../../impl/raft/storage/storage.ts';
 import { bodyOf, durableOn, durablePart, nodeOf, requestOf, statesWritten } from './abstraction.ts';
 
 /** The actions that lead a server that is down from its earlier durable state to its current one. */

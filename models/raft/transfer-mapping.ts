@@ -2,7 +2,7 @@
 import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import type { Message, Pair, SnapshotChunk } from '../../impl/raft/message.ts';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { settingOf } from './scopes.ts';
 

@@ -13,7 +13,7 @@ import {
   openOperations,
   type World,
 } from 'lockstep/model';
-import type { Node } from '../../impl/raft/node-state.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 import { lastIndex, others, type Server } from '../../impl/raft/server.ts';
 import { transfer } from './moves.ts';
 import { settingOf } from './scopes.ts';

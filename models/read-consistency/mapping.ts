@@ -9,7 +9,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Command } from '../../impl/raft/command.ts';
-import { applied, type Machine } from '../../impl/raft/machine.ts';
+import { applied, type Machine } from '../../impl/raft/sessions/machine.ts';
 import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Message, Operation, Output } from '../../impl/read-consistency/message.ts';
 import { revisionOf } from '../../impl/read-consistency/store.ts';

@@ -106,7 +106,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A client reads a write that is rolled back.',
     code: [
       patch(
-        'impl/raft/service.ts',
+        'impl/raft/sessions/service.ts',
         'apply',
         'server.applied >= server.commitIndex',
         'server.applied >= lastIndex(server)',

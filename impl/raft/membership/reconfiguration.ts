@@ -1,7 +1,7 @@
 /** The points at which a server runs the leader's side of membership changes. impl/raft-reconfig implements them. */
 import type { NodeId } from '../../protocol.ts';
 import type { Opaque, SessionRequest } from '../command.ts';
-import type { NamedStep } from '../named-step.ts';
+import type { NamedStep } from '../node/named-step.ts';
 import type { Server } from '../server.ts';
 
 export interface Reconfiguration {

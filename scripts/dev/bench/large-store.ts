@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Operation } from '../../../impl/raft/command.ts';
-import type { Node } from '../../../impl/raft/node-state.ts';
+import type { Node } from '../../../impl/raft/node/node-state.ts';
 import { Cluster } from '../../cluster/cluster.ts';
 import { locateModel } from '../../models/located-model.ts';
 

@@ -1,11 +1,11 @@
 /** The work of a snapshot transfer is linear in the snapshot, and a transfer ends whatever the terms of the two servers. */
 import { expect, test } from 'vitest';
 import { sortedMap } from '../../../impl/lib/collections/sorted-map.ts';
-import { chunkAt } from '../../../impl/raft/chunks.ts';
-import { firstMachine } from '../../../impl/raft/machine.ts';
+import { react } from '../../../impl/raft/node/reaction.ts';
 import { nodeOptions } from '../../../impl/raft/raft.ts';
-import { react } from '../../../impl/raft/reaction.ts';
 import { follower, nothingDurable, type Server } from '../../../impl/raft/server.ts';
+import { firstMachine } from '../../../impl/raft/sessions/machine.ts';
+import { chunkAt } from '../../../impl/raft/snapshots/chunks.ts';
 import { sent } from '../../../models/raft/steps.ts';
 
 const keys = 300;

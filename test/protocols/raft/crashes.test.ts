@@ -21,9 +21,9 @@ import {
 } from '../../../harness/simulation/disk.ts';
 import type { Step } from '../../../impl/protocol.ts';
 import type { RaftEffect } from '../../../impl/raft/message.ts';
-import type { Node } from '../../../impl/raft/node-state.ts';
+import type { Node } from '../../../impl/raft/node/node-state.ts';
+import { serverProgram } from '../../../impl/raft/node/server-program.ts';
 import { nodeOptions } from '../../../impl/raft/raft.ts';
-import { serverProgram } from '../../../impl/raft/server-program.ts';
 import { cases } from '../../effort.ts';
 
 const programs = [5, 7].map((segmentFrames) =>

@@ -9,9 +9,9 @@ import {
   work,
 } from '../../../harness/model-api.ts';
 import { encodeJson } from '../../../impl/lib/codec/cbor.ts';
-import { dataOfEntry } from '../../../impl/raft/codec.ts';
 import { type RaftOptions, raft } from '../../../impl/raft/raft.ts';
-import { bytesPerWeight, entryWeight, pairWeight } from '../../../impl/raft/weight.ts';
+import { dataOfEntry } from '../../../impl/raft/storage/codec.ts';
+import { bytesPerWeight, entryWeight, pairWeight } from '../../../impl/raft/storage/weight.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { append, elect, put, servers } from '../../../models/raft/moves.ts';
 import { expectRefusedOptions } from '../refused-options.ts';

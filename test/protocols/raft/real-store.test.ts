@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Node } from '../../../impl/raft/node-state.ts';
+import type { Node } from '../../../impl/raft/node/node-state.ts';
 import { type RaftOptions, raft } from '../../../impl/raft/raft.ts';
 import { exerciseLargeStore } from '../../../scripts/dev/bench/large-store.ts';
 import { isWhole } from '../../effort.ts';

@@ -13,7 +13,7 @@ import { withEntry } from '../../../impl/lib/collections/sorted-map.ts';
 import { murmur3 } from '../../../impl/lib/hash/murmur3.ts';
 import { finite, json, list, oneOf, variants } from '../../../impl/lib/validation/shape.ts';
 import type { Message } from '../../../impl/raft/message.ts';
-import type { Node } from '../../../impl/raft/node-state.ts';
+import type { Node } from '../../../impl/raft/node/node-state.ts';
 import {
   jsonSnapshot,
   type RaftOptions,

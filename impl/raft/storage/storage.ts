@@ -3,10 +3,10 @@
  * (impl/write-ahead-log/log.ts) has one record for each later step that changed it. A large state is in snapshot files, which the
  * control file lists. Recovery is a pure function of the files.
  */
-import { type Data, decodeJson, encodeJson } from '../lib/codec/cbor.ts';
-import { controlFile } from '../lib/control-file.ts';
-import type { Bytes, FileName } from '../protocol.ts';
-import { crc32c, fromNumber, toNumber } from '../write-ahead-log/bytes.ts';
+import { type Data, decodeJson, encodeJson } from '../../lib/codec/cbor.ts';
+import { controlFile } from '../../lib/control-file.ts';
+import type { Bytes, FileName } from '../../protocol.ts';
+import { crc32c, fromNumber, toNumber } from '../../write-ahead-log/bytes.ts';
 import {
   incompleteSegment,
   isSegmentFile,
@@ -14,7 +14,8 @@ import {
   type LogOptions,
   type Ring,
   readLog,
-} from '../write-ahead-log/log.ts';
+} from '../../write-ahead-log/log.ts';
+import { type Durable, entriesFrom, lastIndex, nothingDurable, termAt } from '../server.ts';
 import {
   type Change,
   type Control,
@@ -26,7 +27,6 @@ import {
   type Manifest,
 } from './codec.ts';
 import { recordsIn } from './fragments.ts';
-import { type Durable, entriesFrom, lastIndex, nothingDurable, termAt } from './server.ts';
 import { isSnapshotFile, readSnapshotFiles, type Saved, weightAfter } from './snapshot-files.ts';
 
 export type Files = ReadonlyMap<FileName, Bytes>;

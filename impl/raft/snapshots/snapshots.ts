@@ -3,18 +3,17 @@
  * sent the leader's snapshot, one chunk at a time. In Raft.tla the last chunk stands for the whole snapshot;
  * SnapshotTransfer.tla has the others.
  */
-import { send } from '../lib/effects.ts';
-import type { Actions, NodeId } from '../protocol.ts';
-import { chunkAt, heldLength, machineOfChunks, nothingHeld, withChunk } from './chunks.ts';
-import { updateTerm } from './election.ts';
-import { latestConfiguration } from './membership/configuration.ts';
+import { send } from '../../lib/effects.ts';
+import type { Actions, NodeId } from '../../protocol.ts';
+import { updateTerm } from '../election.ts';
+import { latestConfiguration } from '../membership/configuration.ts';
 import type {
   InstallSnapshotRequest,
   InstallSnapshotResponse,
   SnapshotChunk,
   SnapshotChunkResponse,
-} from './message.ts';
-import { withMatch } from './replication.ts';
+} from '../message.ts';
+import { withMatch } from '../replication.ts';
 import {
   entriesFrom,
   follow,
@@ -27,7 +26,8 @@ import {
   type Snapshot,
   voteIn,
   withMember,
-} from './server.ts';
+} from '../server.ts';
+import { chunkAt, heldLength, machineOfChunks, nothingHeld, withChunk } from './chunks.ts';
 
 export interface ChunkSizes {
   /** How many bytes of a snapshot one message may carry; 0 for a heartbeat. */

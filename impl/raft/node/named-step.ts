@@ -1,6 +1,6 @@
 /** A step with its action in the specification, and its result. The action is null if the specification lacks the step. */
-import type { RaftEffect } from './message.ts';
-import type { Server, ServerStep } from './server.ts';
+import type { RaftEffect } from '../message.ts';
+import type { Server, ServerStep } from '../server.ts';
 
 export interface NamedStep {
   readonly action: readonly [name: string, ...args: unknown[]] | null;

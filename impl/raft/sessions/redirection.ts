@@ -3,11 +3,11 @@
  * it does, so that clients need not wait for a retry after an election. The specification does not model this.
  */
 
-import { withEntry } from '../lib/collections/sorted-map.ts';
-import { send } from '../lib/effects.ts';
-import type { NodeId } from '../protocol.ts';
-import type { ClientRequestMessage, RaftEffect } from './message.ts';
-import type { Server, ServerStep } from './server.ts';
+import { withEntry } from '../../lib/collections/sorted-map.ts';
+import { send } from '../../lib/effects.ts';
+import type { NodeId } from '../../protocol.ts';
+import type { ClientRequestMessage, RaftEffect } from '../message.ts';
+import type { Server, ServerStep } from '../server.ts';
 
 /** A leader that is transferring leadership expects another one. */
 function successor({ leader, transferee }: Server): NodeId | null {

@@ -8,10 +8,10 @@
  * See specs/raft/Sessions.tla.
  */
 
-import { isNewRequest, type RequestTable } from '../lib/client/request-table.ts';
-import { withEntry, without } from '../lib/collections/sorted-map.ts';
-import type { Command, Configuration, Opaque, Request, SessionRequest } from './command.ts';
-import type { StateMachine, Store } from './state-machine.ts';
+import { isNewRequest, type RequestTable } from '../../lib/client/request-table.ts';
+import { withEntry, without } from '../../lib/collections/sorted-map.ts';
+import type { Command, Configuration, Opaque, Request, SessionRequest } from '../command.ts';
+import type { StateMachine, Store } from '../state-machine.ts';
 
 export interface Session {
   /** The number of the client's last command, and its response. */

@@ -1,14 +1,14 @@
 /** The state of a server with its disk, its options, and the result of a step. */
-import type { Bytes, FileName, NodeId } from '../protocol.ts';
-import type { Log } from '../write-ahead-log/log.ts';
-import type { Control } from './codec.ts';
-import type { InstallSnapshotRequest, RaftEffect } from './message.ts';
+import type { Bytes, FileName, NodeId } from '../../protocol.ts';
+import type { Log } from '../../write-ahead-log/log.ts';
+import type { InstallSnapshotRequest, RaftEffect } from '../message.ts';
+import type { Server } from '../server.ts';
+import type { SnapshotCandidates } from '../snapshots/snapshot-candidates.ts';
+import type { Control } from '../storage/codec.ts';
+import type { Saved, Writing } from '../storage/snapshot-files.ts';
+import type { RaftLogOptions } from '../storage/storage.ts';
 import type { NamedStep } from './named-step.ts';
 import type { ReactionOptions } from './reaction.ts';
-import type { Server } from './server.ts';
-import type { SnapshotCandidates } from './snapshot-candidates.ts';
-import type { Saved, Writing } from './snapshot-files.ts';
-import type { RaftLogOptions } from './storage.ts';
 
 export interface NodeOptions extends ReactionOptions {
   readonly servers: readonly NodeId[];

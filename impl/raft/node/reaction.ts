@@ -3,7 +3,7 @@
  * name of its action in the specification, or null if the specification does not have it.
  */
 
-import type { NodeId } from '../protocol.ts';
+import type { NodeId } from '../../protocol.ts';
 import {
   becomeLeader,
   forgetLeader,
@@ -14,19 +14,16 @@ import {
   startElection,
   stepDown,
   timeout,
-} from './election.ts';
-import { hasSession, isNew } from './machine.ts';
-import { mayCampaign } from './membership/configuration.ts';
-import type { Reconfiguration } from './membership/reconfiguration.ts';
-import type { ClientRequestMessage, Message, RaftEffect } from './message.ts';
-import { type NamedStep, named } from './named-step.ts';
-import { redirect, redirectWaitingClients } from './redirection.ts';
+} from '../election.ts';
+import { mayCampaign } from '../membership/configuration.ts';
+import type { Reconfiguration } from '../membership/reconfiguration.ts';
+import type { ClientRequestMessage, Message, RaftEffect } from '../message.ts';
 import {
   advanceCommit,
   handleAppendEntriesRequest,
   handleAppendEntriesResponse,
-} from './replication.ts';
-import { heartbeat, type SendingOptions } from './sending.ts';
+} from '../replication.ts';
+import { heartbeat, type SendingOptions } from '../sending.ts';
 import {
   electionTicks,
   isQuorum,
@@ -35,7 +32,9 @@ import {
   type ServerStep,
   type Snapshot,
   withMember,
-} from './server.ts';
+} from '../server.ts';
+import { hasSession, isNew } from '../sessions/machine.ts';
+import { redirect, redirectWaitingClients } from '../sessions/redirection.ts';
 import {
   answerRead,
   apply,
@@ -44,7 +43,7 @@ import {
   readRequest,
   repeatAnswer,
   withOpening,
-} from './service.ts';
+} from '../sessions/service.ts';
 import {
   askForChunks,
   assembled,
@@ -54,9 +53,10 @@ import {
   receiveChunk,
   receiveChunkResponse,
   type SnapshotInputs,
-} from './snapshots.ts';
-import type { StateMachine } from './state-machine.ts';
-import { handleTimeoutNowRequest, sendTimeoutNow } from './transfer.ts';
+} from '../snapshots/snapshots.ts';
+import type { StateMachine } from '../state-machine.ts';
+import { handleTimeoutNowRequest, sendTimeoutNow } from '../transfer.ts';
+import { type NamedStep, named } from './named-step.ts';
 
 export interface ReactionOptions extends SendingOptions {
   readonly sessionsMax: number;

@@ -3,7 +3,7 @@
  * counts the UTF-16 code units of the strings and a constant for the rest, so it never reads a string. The encoding of an
  * item has at most `bytesPerWeight` times as many bytes; for long ASCII strings, weight and bytes are about equal.
  */
-import type { Entry } from './command.ts';
+import type { Entry } from '../command.ts';
 
 export const bytesPerWeight = 3;
 

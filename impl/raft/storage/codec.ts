@@ -2,13 +2,13 @@
  * Converts a server's records and snapshots to and from plain data. Entries are lists, to save space. Decoding validates nothing:
  * its input has passed a checksum, or came from another server.
  */
-import type { Data } from '../lib/codec/cbor.ts';
-import { sortedMap } from '../lib/collections/sorted-map.ts';
-import type { NamedValues, NodeId } from '../protocol.ts';
-import type { Ring } from '../write-ahead-log/log.ts';
-import type { Configuration, Entry, SessionRequest } from './command.ts';
-import type { Machine, Session } from './machine.ts';
-import type { Durable, Snapshot } from './server.ts';
+import type { Data } from '../../lib/codec/cbor.ts';
+import { sortedMap } from '../../lib/collections/sorted-map.ts';
+import type { NamedValues, NodeId } from '../../protocol.ts';
+import type { Ring } from '../../write-ahead-log/log.ts';
+import type { Configuration, Entry, SessionRequest } from '../command.ts';
+import type { Durable, Snapshot } from '../server.ts';
+import type { Machine, Session } from '../sessions/machine.ts';
 
 /**
  * One step's change to the durable state. It is one record, so a crash keeps all or nothing of a step. `entries` replace the log

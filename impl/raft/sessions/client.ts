@@ -3,7 +3,7 @@
  * or may not take effect, so the outcome is `info`; an unanswered read fails. The actions are those of specs/raft/Raft.tla.
  */
 
-import type { BlockTaken } from '../lib/client/request-numbers.ts';
+import type { BlockTaken } from '../../lib/client/request-numbers.ts';
 import {
   beginRequest,
   type ClientState,
@@ -13,11 +13,11 @@ import {
   retryRequest,
   sendRequest,
   startClient,
-} from '../lib/client/retrying-client.ts';
-import type { Actions, NodeId, Outcome, Program, Step } from '../protocol.ts';
-import type { Opaque, Request } from './command.ts';
-import type { ClientResponse, Message, RaftEffect, Redirect, SessionExpired } from './message.ts';
-import type { StateMachine } from './state-machine.ts';
+} from '../../lib/client/retrying-client.ts';
+import type { Actions, NodeId, Outcome, Program, Step } from '../../protocol.ts';
+import type { Opaque, Request } from '../command.ts';
+import type { ClientResponse, Message, RaftEffect, Redirect, SessionExpired } from '../message.ts';
+import type { StateMachine } from '../state-machine.ts';
 
 export interface Client extends ClientState<Pick<Request, 'operation'>> {
   /** The latest session eviction that the client knows of; see machine.ts. */

@@ -3,14 +3,14 @@
  * and values of its store, and then the bytes of the rest, so that no step encodes the whole store. An offset counts the keys
  * and then the bytes. Equal snapshots give equal sequences, so chunks from different leaders fit together.
  */
-import { type Data, decodeJson, encodeJson } from '../lib/codec/cbor.ts';
-import { sortedMap } from '../lib/collections/sorted-map.ts';
-import type { Bytes } from '../protocol.ts';
-import { machineOfData, plain } from './codec.ts';
-import type { Machine } from './machine.ts';
-import type { Chunk } from './message.ts';
-import type { Held } from './server.ts';
-import { firstWithin, pairWeight, weighsMore } from './weight.ts';
+import { type Data, decodeJson, encodeJson } from '../../lib/codec/cbor.ts';
+import { sortedMap } from '../../lib/collections/sorted-map.ts';
+import type { Bytes } from '../../protocol.ts';
+import type { Chunk } from '../message.ts';
+import type { Held } from '../server.ts';
+import type { Machine } from '../sessions/machine.ts';
+import { machineOfData, plain } from '../storage/codec.ts';
+import { firstWithin, pairWeight, weighsMore } from '../storage/weight.ts';
 
 export const nothingHeld: Held = { bytes: '', pages: [] };
 

@@ -5,15 +5,15 @@
  * files. So the bytes written are proportional to the bytes that clients write, however large the store is.
  */
 
-import { type Data, decodeJson, encodeJson } from '../lib/codec/cbor.ts';
-import { changesBetween, sortedMap } from '../lib/collections/sorted-map.ts';
-import type { Bytes, FileName, StorageEffect } from '../protocol.ts';
-import { crc32c, fromNumber, toNumber } from '../write-ahead-log/bytes.ts';
-import { newFile } from '../write-ahead-log/log.ts';
+import { type Data, decodeJson, encodeJson } from '../../lib/codec/cbor.ts';
+import { changesBetween, sortedMap } from '../../lib/collections/sorted-map.ts';
+import type { Bytes, FileName, StorageEffect } from '../../protocol.ts';
+import { crc32c, fromNumber, toNumber } from '../../write-ahead-log/bytes.ts';
+import { newFile } from '../../write-ahead-log/log.ts';
+import type { Entry, Opaque } from '../command.ts';
+import { type Durable, nothingDurable, termAt } from '../server.ts';
+import type { Store } from '../state-machine.ts';
 import { dataOfEntry, entryOfData, type Manifest } from './codec.ts';
-import type { Entry, Opaque } from './command.ts';
-import { type Durable, nothingDurable, termAt } from './server.ts';
-import type { Store } from './state-machine.ts';
 import { entryWeight, firstWithin, pairWeight, totalWeight } from './weight.ts';
 
 /** A key with its value (null: deleted), or an index with its entry. A later item replaces an earlier one. */

@@ -3,7 +3,7 @@
  * frame. A longer one is cut into fragments, each after a byte that says whether more follow. A record counts only if its
  * last fragment is there, so a crash keeps it whole or not at all.
  */
-import type { Bytes, StorageEffect } from '../protocol.ts';
+import type { Bytes, StorageEffect } from '../../protocol.ts';
 import {
   append,
   capacity,
@@ -14,7 +14,7 @@ import {
   type Lsn,
   type Ring,
   recordBytesMax,
-} from '../write-ahead-log/log.ts';
+} from '../../write-ahead-log/log.ts';
 
 /** A record is a CBOR list, which begins with neither of these. */
 const moreFollow = '\x01';

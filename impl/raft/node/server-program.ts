@@ -2,15 +2,15 @@
  * A server as its driver sees it. This file only decides which timers run: heartbeat and CheckQuorum on a leader, and the
  * election timer on the others. A server that has no leader and may not campaign needs no timer.
  */
-import { cancelTimer } from '../lib/effects.ts';
-import type { NodeId, Program } from '../protocol.ts';
-import { mayCampaign } from './membership/configuration.ts';
-import type { Message, RaftEffect } from './message.ts';
+import { cancelTimer } from '../../lib/effects.ts';
+import type { NodeId, Program } from '../../protocol.ts';
+import { mayCampaign } from '../membership/configuration.ts';
+import type { Message, RaftEffect } from '../message.ts';
+import { electionTicks, resetElectionTimer } from '../server.ts';
+import { start } from '../storage/startup.ts';
+import type { Transfer } from '../transfer.ts';
 import { advance } from './node.ts';
 import type { Advance, Node, NodeOptions } from './node-state.ts';
-import { electionTicks, resetElectionTimer } from './server.ts';
-import { start } from './startup.ts';
-import type { Transfer } from './transfer.ts';
 
 export function serverProgram(
   options: NodeOptions,

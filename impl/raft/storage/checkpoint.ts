@@ -4,12 +4,10 @@
  * of new files; the control file; its name. Files that the new control file does not list are removed only after that.
  */
 
-import { nameControlFile, writeControlFile } from '../lib/control-file.ts';
-import type { FileName, StorageEffect } from '../protocol.ts';
-import { capacity, type Lsn } from '../write-ahead-log/log.ts';
-import type { Control } from './codec.ts';
-import { syncedRecordEnd } from './fragments.ts';
-import type { Advance, Checkpoint, Node, NodeOptions } from './node-state.ts';
+import { nameControlFile, writeControlFile } from '../../lib/control-file.ts';
+import type { FileName, StorageEffect } from '../../protocol.ts';
+import { capacity, type Lsn } from '../../write-ahead-log/log.ts';
+import type { Advance, Checkpoint, Node, NodeOptions } from '../node/node-state.ts';
 import {
   type Durable,
   entriesFrom,
@@ -17,8 +15,10 @@ import {
   replicas,
   type Server,
   type Snapshot,
-} from './server.ts';
-import { encoded } from './snapshot-candidates.ts';
+} from '../server.ts';
+import { encoded } from '../snapshots/snapshot-candidates.ts';
+import type { Control } from './codec.ts';
+import { syncedRecordEnd } from './fragments.ts';
 import { fileNames, plan, writePiece } from './snapshot-files.ts';
 import { encodeControl } from './storage.ts';
 import { entryWeight, pairWeight, totalWeight, weighsMore } from './weight.ts';

@@ -3,13 +3,13 @@
  * It writes the control file first, and then an empty log. If the log's segments are new, it writes the control file once more to
  * record that they are complete. From then on a missing or short segment is damage.
  */
-import type { FileName, NodeId } from '../protocol.ts';
-import { isSegmentFile, lastLsn, nextSegment, rewrite } from '../write-ahead-log/log.ts';
+import type { FileName, NodeId } from '../../protocol.ts';
+import { isSegmentFile, lastLsn, nextSegment, rewrite } from '../../write-ahead-log/log.ts';
+import type { RaftEffect } from '../message.ts';
+import type { Advance, Node, NodeOptions } from '../node/node-state.ts';
+import { follower } from '../server.ts';
+import { candidatesOf, decoded } from '../snapshots/snapshot-candidates.ts';
 import { beginCheckpoint, withSnapshot } from './checkpoint.ts';
-import type { RaftEffect } from './message.ts';
-import type { Advance, Node, NodeOptions } from './node-state.ts';
-import { follower } from './server.ts';
-import { candidatesOf, decoded } from './snapshot-candidates.ts';
 import { isSnapshotFile } from './snapshot-files.ts';
 import { type Files, lastState, type Recovered, recover } from './storage.ts';
 

@@ -2,11 +2,10 @@
  * Client requests: commands go through the log and are executed at most once (thesis, section 6.3). Reads use ReadIndex
  * (section 6.4), and need no entry. Each tagged function is the action of specs/raft/Raft.tla of its name.
  */
-import { send } from '../lib/effects.ts';
-import type { Actions } from '../protocol.ts';
-import type { Opaque, Request, SessionRequest } from './command.ts';
-import { applied, hasSession, isNew } from './machine.ts';
-import type { ClientRequestMessage, RaftEffect } from './message.ts';
+import { send } from '../../lib/effects.ts';
+import type { Actions } from '../../protocol.ts';
+import type { Opaque, Request, SessionRequest } from '../command.ts';
+import type { ClientRequestMessage, RaftEffect } from '../message.ts';
 import {
   entriesFrom,
   entryAt,
@@ -16,8 +15,9 @@ import {
   type Server,
   type ServerStep,
   termAt,
-} from './server.ts';
-import type { StateMachine } from './state-machine.ts';
+} from '../server.ts';
+import type { StateMachine } from '../state-machine.ts';
+import { applied, hasSession, isNew } from './machine.ts';
 
 interface Serving {
   readonly stateMachine: StateMachine;

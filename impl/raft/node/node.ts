@@ -6,8 +6,8 @@
  * A checkpoint (checkpoint.ts) writes a snapshot while the server continues. Only while it installs a leader's snapshot does
  * a server ignore its inputs, because its whole state is about to be replaced.
  */
-import { controlFileSync, controlNameSync } from '../lib/control-file.ts';
-import type { StorageEffect, SyncOutcome } from '../protocol.ts';
+import { controlFileSync, controlNameSync } from '../../lib/control-file.ts';
+import type { StorageEffect, SyncOutcome } from '../../protocol.ts';
 import {
   beginLogSync,
   endLogSync,
@@ -15,7 +15,12 @@ import {
   logSync,
   segmentSync,
   truncateBefore,
-} from '../write-ahead-log/log.ts';
+} from '../../write-ahead-log/log.ts';
+import type { InstallSnapshotRequest, Message, RaftEffect } from '../message.ts';
+import { replicate } from '../sending.ts';
+import { type Durable, type Snapshot, voteIn } from '../server.ts';
+import { aged, candidatesOf, decoded } from '../snapshots/snapshot-candidates.ts';
+import { logBehind, takeSnapshot } from '../snapshots/snapshots.ts';
 import {
   beginCheckpoint,
   checkpointIfDue,
@@ -24,20 +29,15 @@ import {
   nextPiece,
   snapshotNameSync,
   writeControl,
-} from './checkpoint.ts';
-import { appendRecord, spanningBytesMax } from './fragments.ts';
-import type { InstallSnapshotRequest, Message, RaftEffect } from './message.ts';
+} from '../storage/checkpoint.ts';
+import { appendRecord, spanningBytesMax } from '../storage/fragments.ts';
+import { pieceSync } from '../storage/snapshot-files.ts';
+import { emptyLog, ringDurable, running, segmentDurable } from '../storage/startup.ts';
+import { changeBetween, encodeChange } from '../storage/storage.ts';
+import { handleTransfer, type Transfer } from '../transfer.ts';
 import type { NamedStep } from './named-step.ts';
 import type { Advance, Checkpoint, Node, NodeOptions } from './node-state.ts';
 import { fire, installed, react, receiveLastChunk } from './reaction.ts';
-import { replicate } from './sending.ts';
-import { type Durable, type Snapshot, voteIn } from './server.ts';
-import { aged, candidatesOf, decoded } from './snapshot-candidates.ts';
-import { pieceSync } from './snapshot-files.ts';
-import { logBehind, takeSnapshot } from './snapshots.ts';
-import { emptyLog, ringDurable, running, segmentDurable } from './startup.ts';
-import { changeBetween, encodeChange } from './storage.ts';
-import { handleTransfer, type Transfer } from './transfer.ts';
 
 export type Input =
   | { readonly type: 'message'; readonly message: Message }

@@ -25,6 +25,8 @@ export function transactionTest(url: string, isFixed: boolean): Options<{ deposi
       balance = 0;
       deposit = () => ++this.balance;
     },
+    // With two waiters for one row, the server would choose the winner, and a run might not repeat.
+    clients: 2,
     runs: 100,
   };
 }

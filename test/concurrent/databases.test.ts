@@ -64,7 +64,7 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
 
   test('the example loses an update through knex, and its fix does not', () =>
     expectBugAndFix(
-      (isFixed) => ({ ...transactionTest(url, isFixed), clients: 2, callsMax: 1 }),
+      (isFixed) => ({ ...transactionTest(url, isFixed), callsMax: 1 }),
       /select \* from account -> \(0\).*transaction\.ts:7/,
     ));
 

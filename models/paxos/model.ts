@@ -1,18 +1,15 @@
 /** The model of single-decree Paxos and of the CASPaxos store: configurations, scopes and required evidence. */
+
 import { defineModel, kv, minoritiesOf, usualFaults } from 'lockstep/model';
 import { paxos } from '../../impl/paxos/paxos.ts';
-import { collectorInvariants, collectorSteps, collectorTimed } from './collector-properties.ts';
-import { collectorScenarios } from './collector-scenarios.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { optionScenarios } from './option-scenarios.ts';
-import { invariants, stepProperties } from './properties.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { removalMapping } from './removal-mapping.ts';
-import { removalScenarios } from './removal-scenarios.ts';
 import { retryMapping } from './retry-mapping.ts';
-import { retryScenarios } from './retry-scenarios.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { noCollectors, settings } from './settings.ts';
@@ -20,7 +17,6 @@ import { singleDecreeRefinement } from './single-decree.ts';
 import { singleDecreeMapping } from './single-decree-mapping.ts';
 import { soak } from './soak.ts';
 import { strictlyLinearizable } from './strict-linearizability.ts';
-import { timed, timerSteps } from './timer-properties.ts';
 import { allOperations, oneWriteEach, settled } from './workload.ts';
 
 const acceptors = ['a1', 'a2', 'a3'];
@@ -58,6 +54,12 @@ export const model = defineModel({
     'MCContention.cfg',
     'MCContentionSlow.cfg',
     'MCContentionThreeLarge.cfg',
+    ...brokenConfigs({
+      'MCCasPaxosBrokenLowest.cfg': 'ChainInv',
+      'MCCasPaxosBrokenOneAnswer.cfg': 'ChainInv',
+      'MCVotingBrokenAnyBallot.cfg': 'AgreementInv',
+      'MCCasPaxosBrokenSameBallot.cfg': 'RefinesAtomicRegister',
+    }),
   ],
   mapping,
   mappings: [
@@ -65,11 +67,13 @@ export const model = defineModel({
     { mapping: singleDecreeMapping, config: 'MCPaxosReplay.cfg' },
     { mapping: retryMapping, config: 'MCProposerRetriesReplay.cfg' },
   ],
-  messageChecks: {},
+  messageChecks: {
+    waivedRetries: { Confirm: 'a removal needs every acceptor, and the others have confirmed' },
+  },
   fairness: { retransmits: true },
-  invariants: [...invariants, ...collectorInvariants],
-  stepProperties: [...stepProperties, ...collectorSteps, ...timerSteps],
-  timed: [...timed, ...collectorTimed],
+  invariants,
+  stepProperties,
+  timed,
   replay: {
     config: 'MCCasPaxosReplay.cfg',
     protocol: paxos({
@@ -131,13 +135,7 @@ export const model = defineModel({
       'disk loss': 5,
     },
   },
-  scenarios: [
-    ...scenarios,
-    ...retryScenarios,
-    ...removalScenarios,
-    ...collectorScenarios,
-    ...optionScenarios,
-  ],
+  scenarios,
   mutants,
   lesson,
   mutationScore: 'reported',

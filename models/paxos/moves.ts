@@ -1,10 +1,10 @@
 /** The moves of the scenarios with registers, and a summary of their outcomes. */
 
-import type { Event, FinishedRun, Move, Moves, NodeId, World } from 'lockstep/model';
+import type { Event, FinishedRun, Move, Moves, NodeId } from 'lockstep/model';
 import type { Operation, Value } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
 import type { Message } from '../../impl/paxos/message.ts';
-import { acceptorsOf, key as x } from './mapping.ts';
+import { key as x } from './mapping.ts';
 import { call, format } from './workload.ts';
 
 /** Three acceptors, whose disks are formatted. */
@@ -83,22 +83,8 @@ export const completeAfterRefusal = (
   ];
 };
 
-export const loseAll: Move = ({ network }) =>
-  network.inFlight.map((message) => ({ type: 'drop', message }));
-
-export const copyAll: Move = ({ network }) =>
-  network.inFlight.map((message) => ({ type: 'duplicate', message }));
-
-/** Delivers every `Remove` in flight. */
-export const removeAll: Move = ({ network }) =>
-  network.inFlight
-    .filter(({ type }) => type === 'Remove')
-    .map((message) => ({ type: 'deliver', message }));
-
 export const retry = (node: NodeId): Event => ({ type: 'timer', node, timer: 'retry' });
-export const crash = (node: NodeId): Event => ({ type: 'crash', node });
 export const loseDisk = (node: NodeId): Event => ({ type: 'loseDisk', node });
-export const restart = (node: NodeId): Event => ({ type: 'restart', node });
 
 /** The outcome of each call, in the order of the calls: `alice put null, bob cas false, carol get open`. */
 export function summary({ world: { history } }: FinishedRun): string {
@@ -113,10 +99,4 @@ export function summary({ world: { history } }: FinishedRun): string {
 /** How many registers take memory. */
 export function registersOf({ cells }: Acceptor): number {
   return [...cells.values()].reduce((sum, { size }) => sum + size, 0);
-}
-
-/** The registers of all acceptors together, as `3 registers`. */
-export function registersIn(world: World): string {
-  const counts = acceptorsOf(world).map((a) => registersOf(world.nodes.get(a)?.state as Acceptor));
-  return `${counts.reduce((sum, count) => sum + count, 0)} registers`;
 }

@@ -15,4 +15,21 @@ export const recorded = {
     "MCContentionSlow.cfg": [19532, 30807, 172],
     "MCContentionThreeLarge.cfg": [75549, 97650, 361],
   },
+  costs: {
+    "messagesPerOperation": 28.6,
+    "messagesPerOperationWithFault": 33.2,
+    "bytesPerOperation": 6530,
+    "bytesPerOperationWithFault": 6870,
+    "messagesPerTickInOutage": 0.365,
+  },
+  mutants: {
+    "a proposer ignores the value that is reported to it": 2,
+    "an acceptor accepts below its promise": 2,
+    "an acceptor with an empty disk takes part": 5,
+    "an acceptor replies before its state is durable": 1,
+    "a retried compare-and-set is executed again": 2,
+    "a deleted register is removed before all acceptors know": 1,
+    "a client waits after a refusal, and retries with a round that is stale by then": 2,
+    "single decree: a proposer proposes its own value although a vote was reported": 51,
+  },
 };

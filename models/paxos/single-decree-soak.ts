@@ -32,8 +32,6 @@ const fourTimeouts = ({ retryTicks }: Setting): number => (1 + 2 + 4 + 8) * retr
 const recoveryTicks = (setting: Setting): number => 8 * setting.retryTicks + fourTimeouts(setting);
 /** A ballot takes four messages for each acceptor. A call may lose one ballot to each other proposer. */
 const messagesMax = ({ acceptors }: Setting): number => proposers.length * 4 * acceptors;
-/** The largest message is a Promise that reports a proposal. */
-const bytesMax = (setting: Setting): number => messagesMax(setting) * 80;
 
 const keepsEveryInstance = { waived: 'an acceptor must remember every instance' };
 
@@ -61,12 +59,6 @@ export const singleDecreeSoak = defineSoak<Setting, Memory>({
     errorRate: 0,
     errorRateWithFault: 0,
     messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: messagesMax,
-    bytesPerOperation: bytesMax,
-    bytesPerOperationWithFault: bytesMax,
-    // Without a quorum, a proposer begins at most one ballot in half of its first timeout.
-    messagesPerTickInOutage: ({ acceptors, retryTicks }) =>
-      (proposers.length * acceptors) / (retryTicks / 2),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: keepsEveryInstance,

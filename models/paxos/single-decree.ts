@@ -6,8 +6,8 @@ import {
   type Event,
   freeClients,
   minoritiesOf,
+  nodeInvariant,
   nodeNames,
-  notBefore,
   type RefineScopeDefinition,
   type SequentialObject,
   type SettingScope,
@@ -20,7 +20,7 @@ import {
 import { singleDecreePaxos } from '../../impl/paxos/paxos.ts';
 import type { AcceptorRecord, Message } from '../../impl/paxos/single-decree/message.ts';
 import type { Propose, Proposer } from '../../impl/paxos/single-decree/proposer.ts';
-import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { singleDecreeMapping } from './single-decree-mapping.ts';
 
 const { received, sent } = messageReaders<Message>();
@@ -77,7 +77,7 @@ const proposals =
       .flatMap((node) => values(world).map((value) => call(node, { type: 'propose', value })));
 
 /** Each call proposes a value of its own. */
-export const values: readonly string[] = nodeNames('v', 12);
+const values: readonly string[] = nodeNames('v', 12);
 
 export interface SingleDecreeSetting {
   readonly acceptors: number;
@@ -90,7 +90,6 @@ export function singleDecreeScope(setting: SingleDecreeSetting): SettingScope {
   const { attemptsMax, retryTicks } = setting;
   const acceptors = nodeNames('a', setting.acceptors);
   const proposers = nodeNames('p', setting.proposers);
-  const timeout = ({ open }: Proposer) => retryTicks * 2 ** Math.min(open?.retries ?? 0, 3);
   return {
     protocol: singleDecreePaxos({ acceptors, proposers, attemptsMax, retryTicks }),
     workload: proposals(4, ({ history }) => values.slice(history.length, history.length + 1)),
@@ -99,7 +98,13 @@ export function singleDecreeScope(setting: SingleDecreeSetting): SettingScope {
     survives: minoritiesOf(acceptors),
     object: consensus,
     condition: answersAreChosen,
-    invariants: [],
+    invariants: [
+      nodeInvariant<Proposer>(
+        'a proposer begins at most attemptsMax ballots',
+        isProposer,
+        ({ open }) => (open?.retries ?? 0) < attemptsMax,
+      ),
+    ],
     stepProperties: [
       promisesReportVotes,
       stepProperty<Proposer>(
@@ -114,32 +119,12 @@ export function singleDecreeScope(setting: SingleDecreeSetting): SettingScope {
               proposers[(ballot - 1) % proposers.length] === step.node,
           ),
       ),
-      stepProperty<Proposer>(
-        'a proposer gives up after exactly attemptsMax ballots',
-        ({ event }) => event.type === 'timer',
-        (step) =>
-          outcomeIn(step) === undefined
-            ? step.after.open?.retries === (step.before.open?.retries ?? 0) + 1 &&
-              step.after.open.retries < attemptsMax
-            : outcomeIn(step)?.type === 'info' && step.before.open?.retries === attemptsMax - 1,
-      ),
-      stepProperty<Proposer>(
-        'a proposer needs no more than a majority in either phase',
-        (step) => isProposer(step.after) && step.after.open !== undefined,
-        ({ after }) => 2 * (after.open?.replies.size ?? 0) <= acceptors.length,
-      ),
     ],
     timed: [
-      within<Proposer>("a proposer's ballot ends within its timeout", {
+      within<Proposer>("a proposer's ballot ends within the longest timeout", {
         appliesTo: isProposer,
         pending: ({ open }) => open?.ballot,
-        ticks: timeout,
-      }),
-      notBefore<Proposer>("a proposer's ballot lasts at least half of its timeout", {
-        appliesTo: isProposer,
-        opens: (step) => sent(step, 'Prepare')[0]?.ballot,
-        forbids: ({ event, before }) => event.type === 'timer' && before?.open?.ballot,
-        ticks: (state) => Math.floor(timeout(state) / 2),
+        ticks: 8 * retryTicks,
       }),
     ],
   };

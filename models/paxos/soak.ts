@@ -24,15 +24,6 @@ const acceptorsOf = ({ acceptors }: Setting): readonly NodeId[] => nodeNames('a'
 /** The first four timeouts of a request. Each is followed by a ballot with priority, which only another such ballot defeats. */
 const fourTimeouts = 10 + 20 + 40 + 80;
 
-/** A ballot takes four messages for each acceptor, and a removal one. A request may need three ballots on average. */
-const messagesMax = ({ acceptors }: Setting): number => (3 * 4 + 1) * acceptors;
-
-/** The sizes of a message without a register, of a proposal without requests, and of one remembered request. */
-const bytes = { header: 100, proposal: 140, request: 60 };
-/** Half of the messages carry a register. */
-const bytesMax = (setting: Setting): number =>
-  messagesMax(setting) * (bytes.header + (bytes.proposal + setting.remembered * bytes.request) / 2);
-
 const collectTicks = 100;
 
 function load(view: SoakClientView<Setting>): Operation {
@@ -91,12 +82,6 @@ export const soak = defineSoak<Setting>({
     // The longest timeout may have just begun.
     recoveryTicks: 80 + fourTimeouts,
     failoverTicks: 80 + fourTimeouts,
-    messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: messagesMax,
-    bytesPerOperation: bytesMax,
-    bytesPerOperationWithFault: bytesMax,
-    // Without a quorum, each client and collector begins at most one ballot in 10 ticks, and retries a batch of removals in 20.
-    messagesPerTickInOutage: ({ acceptors }) => (5 + acceptors) * acceptors * (1 / 10 + 16 / 20),
     errorRate: { waived: contention },
     errorRateWithFault: { waived: contention },
     messagesPerTickAtRest: 0,

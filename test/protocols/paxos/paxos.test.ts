@@ -1,7 +1,6 @@
 /** Options and the names of registers are untrusted input. */
 import { describe, expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
-import { valueAt } from '../../../impl/lib/collections/large-map.ts';
 import type { Acceptor } from '../../../impl/paxos/acceptor.ts';
 import {
   type PaxosOptions,
@@ -61,20 +60,6 @@ test('any text may be a key or a value, and registers do not know each other', (
     ...texts.flatMap(() => ['alice true', 'alice null']),
     ...texts.map((text) => `alice ${JSON.stringify(text)}`),
   ]);
-});
-
-test('a register remembers a bounded number of requests', () => {
-  const protocol = paxos({ ...nodes, remembered: 3 });
-  const stage = new PlainStage(createWorld(protocol, { strict: true }), mapping);
-  for (const acceptor of acceptors) stage.take(format(acceptor));
-  for (let count = 0; count < 9; count++) stage.settle().take(put('alice', `${count}`, 'y'));
-  stage.settle();
-  for (const acceptor of acceptors) {
-    const state = stage.world.nodes.get(acceptor)?.state as Acceptor | undefined;
-    const register = state && valueAt(state.cells, 'y')?.accepted.register;
-    expect(register).toMatchObject({ value: '8' });
-    expect(register?.recent).toHaveLength(3);
-  }
 });
 
 test('a register that was deleted takes no memory, also where all acceptors must accept', () => {

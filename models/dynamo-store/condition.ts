@@ -37,7 +37,7 @@ export const strongAndRegular: Condition = {
 };
 
 /** The history as that of a store with one value for each key: the newest sibling. */
-export function checkedOf(recorded: readonly RecordedOperation[]): History<KvInput, KvOutput> {
+function checkedOf(recorded: readonly RecordedOperation[]): History<KvInput, KvOutput> {
   const known = byItem(recorded).map((one): RecordedOperation => {
     const { process, operation, invoke, outcome } = one;
     if (isPut(one) && !isStrong(one) && outcome?.type === 'ok')

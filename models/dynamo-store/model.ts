@@ -1,5 +1,7 @@
 /** The model of the Dynamo store: configurations with TLC's results, mappings, scopes and the required evidence. */
+
 import { defineModel, usualFaults, type World } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { mapsSorted } from '../lib/revisions.ts';
 import { antiEntropy } from './anti-entropy-mapping.ts';
 import { strongAndRegular } from './condition.ts';
@@ -80,6 +82,13 @@ export const model = defineModel({
       file: 'MCMerkleSyncBrokenHash.cfg',
       expect: { violation: 'MerkleSoundInv', states: 5 },
     },
+    ...brokenConfigs({
+      'MCDynamoQuorumBrokenQuorums.cfg': 'RegularReadInv',
+      'MCDynamoQuorumBrokenVolatile.cfg': 'NoResurrectionProp',
+      'MCTombstonesBrokenVolatileFloor.cfg': 'NoResurrectionProp',
+      'MCTombstonesBrokenContexts.cfg': 'ContextsConvergeProp',
+      'MCAntiEntropyBrokenStaleRoot.cfg': 'MerkleSoundInv',
+    }),
   ],
   mapping,
   mappings: [

@@ -1,19 +1,9 @@
 /** Short names for the moves of scenarios with quorums, and the outcome of a run in one line. */
-import {
-  type Envelope,
-  type Event,
-  type FinishedRun,
-  type Move,
-  type Moves,
-  type RunCheck,
-  textIs,
-} from 'lockstep/model';
+import type { Envelope, Event, FinishedRun, Move, Moves } from 'lockstep/model';
 import type { Found } from '../../impl/dynamo-store/entry.ts';
 import type { Operation } from '../../impl/dynamo-store/message.ts';
-import { runningTimer } from './workload.ts';
 
 export const crash = (node: string): Event => ({ type: 'crash', node });
-export const restart = (node: string): Event => ({ type: 'restart', node });
 export const timer = (node: string, name: string): Event => ({ type: 'timer', node, timer: name });
 export const settle = 'settle' as const;
 
@@ -29,10 +19,6 @@ const last =
       return [{ type: what, message, ...rest }];
     });
 export const arrive = last('deliver');
-export const duplicate = last('duplicate');
-/** The receiver fails after this number of effects. */
-export const arriveAndFail = (effects: number, text: string): Moves =>
-  last('deliver', { crashAfter: effects })(text);
 
 /** These replicas answer the client, in this order. */
 export const hear = (client: string, ...replicas: readonly string[]): Moves =>
@@ -61,11 +47,6 @@ function answer(output: unknown): string {
   if (output === null) return 'ok';
   const { values } = output as Found;
   return values.map((value) => value ?? 'deleted').join(' + ') || 'nothing';
-}
-
-/** The same, and no node has anything left to do. */
-export function expectsRest(wanted: string): RunCheck {
-  return (run) => runningTimer(run.world) ?? textIs(summary, wanted)(run);
 }
 
 /** The client replaces what it has read last. */

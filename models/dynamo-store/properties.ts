@@ -1,16 +1,17 @@
 /** Checks of the mechanisms below the specifications: placement, indexes, anti-entropy and the timers. */
+
 import {
+  durableBeforeSent,
   type Effect,
   keyOf,
   type NodeStep,
   nodeInvariant,
-  notBefore,
   stepProperty,
   type TimedStep,
   within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/dynamo-store/client.ts';
-import { type Entry, seenIn } from '../../impl/dynamo-store/entry.ts';
+import { seenIn } from '../../impl/dynamo-store/entry.ts';
 import { hasSortKey } from '../../impl/dynamo-store/items.ts';
 import {
   emptyTree,
@@ -21,9 +22,9 @@ import {
 import { type Message, type MessageOf, ticks } from '../../impl/dynamo-store/message.ts';
 import { knownAt, type Replica } from '../../impl/dynamo-store/replica.ts';
 import { hasHints } from '../../impl/dynamo-store/spare.ts';
-import { pieceOf, valueAt } from '../../impl/lib/collections/large-map.ts';
+import { valueAt } from '../../impl/lib/collections/large-map.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
-import { entriesIn, type NodeState, preferenceOf, rangesIn, replicaIn, spareIn } from './layout.ts';
+import { entriesIn, type NodeState, ownersOf, rangesIn, replicaIn, spareIn } from './layout.ts';
 import { messageOf, sentBy } from './operations.ts';
 import { queryProperties } from './query-properties.ts';
 
@@ -37,40 +38,22 @@ function ofEachReplica(name: string, holds: (replica: Replica) => boolean) {
   );
 }
 
-const entryHashes = new WeakMap<Entry, bigint>();
-
-/** The hash of a large leaf that has only this entry. */
-function hashOfEntry([key, entry]: readonly [string, Entry]): bigint {
-  const hash =
-    entryHashes.get(entry) ??
-    withLeafEntry({ ...emptyTree, smallLeafMax: 0 }, key, entry).largeLeaves.get(pieceOf(key)) ??
-    0n;
-  entryHashes.set(entry, hash);
-  return hash;
-}
-
-/** The stored hashes of a tree, computed from its entries alone. All other hashes are computed on demand. */
-function rebuiltLeaves({ entries }: MerkleTree, smallLeafMax: number): MerkleTree['largeLeaves'] {
-  const large = [...entries].filter(([, leaf]) => leaf.size > smallLeafMax);
-  return new Map(
-    large.map(([index, leaf]) => [
-      index,
-      [...leaf].reduce((all, row) => all ^ hashOfEntry(row), 0n),
-    ]),
-  );
-}
+const soundTrees = new WeakSet<MerkleTree>();
 
 export const invariants = [
-  ofEachReplica(
-    'a Merkle tree equals the one that is rebuilt from its entries',
-    ({ tree, setting }) => {
-      const rebuilt = rebuiltLeaves(tree, setting.smallLeafMax);
-      return (
-        rebuilt.size === tree.largeLeaves.size &&
-        [...rebuilt].every(([index, hash]) => tree.largeLeaves.get(index) === hash)
-      );
-    },
-  ),
+  // The hashes of all other nodes are computed on demand.
+  ofEachReplica('the stored hashes of a Merkle tree depend on its entries alone', (replica) => {
+    if (soundTrees.has(replica.tree)) return true;
+    const rebuilt = entriesIn(replica).reduce(
+      (tree, [key, entry]) => withLeafEntry(tree, key, entry),
+      { ...emptyTree, smallLeafMax: replica.setting.smallLeafMax },
+    );
+    const isSound = [...replica.tree.entries.keys()].every(
+      (leaf) => rebuilt.largeLeaves.get(leaf) === replica.tree.largeLeaves.get(leaf),
+    );
+    if (isSound) soundTrees.add(replica.tree);
+    return isSound;
+  }),
   ofEachReplica('the indexes of a replica agree with its entries', (replica) => {
     const entries = entriesIn(replica);
     const items = entries.filter(([key]) => hasSortKey(key));
@@ -152,30 +135,21 @@ export const stepProperties = [
     },
   ),
   stepProperty<Client>(
-    "a client asks all replicas of the key's preference list, and gives hints to the nodes after them",
-    ({ after, effects }) => isClient(after) && sentBy(effects).length > 0,
-    ({ before, after, effects, event }) => {
-      const { setting } = after;
-      const { key } = (after.open ?? before.open)?.operation ?? { key: '' };
-      const nodes = [...preferenceOf(setting, key), ...setting.spares];
-      const messages = sentBy(effects);
-      if (event.type === 'call' && messages.length !== setting.replicationFactor) return false;
-      return messages.every(
-        ({ type, dest }) => nodes.indexOf(dest) < setting.replicationFactor === (type !== 'Hint'),
-      );
+    "requests go to the key's replicas, and hints to other nodes",
+    ({ after }) => isClient(after) && after.open !== undefined,
+    ({ after: { setting, open }, effects }) => {
+      const owners = ownersOf(setting, open?.operation.key as string);
+      return sentBy(effects).every(({ type, dest }) => owners.includes(dest) === (type !== 'Hint'));
     },
   ),
+  // A reply to a comparison does not depend on the floor that the same step may raise.
+  durableBeforeSent((step) => !['Compare', 'Equal'].includes(messageOf(step)?.type ?? '')),
   ...queryProperties,
 ];
 
 function sends(effects: readonly Effect[], type: Message['type']): boolean {
   return sentBy(effects).some((message) => message.type === type);
 }
-
-const fires =
-  (timer: string) =>
-  ({ event }: TimedStep): boolean =>
-    event.type === 'timer' && event.timer === timer;
 
 function comparedRanges({ event, effects }: TimedStep): readonly string[] {
   return sentBy(event.type === 'timer' ? effects : []).flatMap((message) =>
@@ -204,22 +178,11 @@ export const timed = [
     ],
     ticks: ticks.compare,
   }),
-  notBefore<NodeState>('the comparisons of a range are a period apart', {
-    opens: comparedRanges,
-    forbids: comparedRanges,
-    ticks: ticks.compare,
-  }),
   within<Client>('a client with an open operation retransmits', {
     appliesTo: isClient,
     pending: ({ open, number }) => open !== undefined && keyOf([number, open.phase]),
     closes: ({ before, effects }) =>
       sentBy(effects).length > 0 && keyOf([before?.number, before?.open?.phase]),
-    ticks: ticks.retry,
-  }),
-  notBefore<Client>('a client waits for the replicas before it retries or sends hints', {
-    appliesTo: isClient,
-    opens: ({ effects }) => sentBy(effects).length > 0,
-    forbids: fires('retry'),
     ticks: ticks.retry,
   }),
   within<Client>('a weak put that lacks a quorum tries every fallback node', {

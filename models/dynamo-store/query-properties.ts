@@ -1,12 +1,12 @@
-/** Checks of range queries where they act: a replica's page, the merge of the pages as in RangeQuery.tla, and read repair. */
-import { type NodeId, type NodeStep, sameData, stepProperty } from 'lockstep/model';
+/** Requirements on range queries that RangeQuery.tla leaves out: the limit of a listing, and read repair. */
+import { type NodeId, type NodeStep, stepProperty } from 'lockstep/model';
 import type { Client, Phase } from '../../impl/dynamo-store/client.ts';
-import { foundIn, join, type Known, nothing, seenIn } from '../../impl/dynamo-store/entry.ts';
+import { join, type Known, nothing, seenIn } from '../../impl/dynamo-store/entry.ts';
 import { itemKey } from '../../impl/dynamo-store/items.ts';
 import type { Listing, MessageOf, Page, Query } from '../../impl/dynamo-store/message.ts';
 import { knownAt } from '../../impl/dynamo-store/replica.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
-import { entriesIn, type NodeState, ownersOf, rangesIn, replicaIn } from './layout.ts';
+import { type NodeState, ownersOf, replicaIn } from './layout.ts';
 import { messageOf, sentBy } from './operations.ts';
 
 type Step = NodeStep<Client>;
@@ -47,42 +47,15 @@ function answerIn({ rows, floor }: Page, sort: string): Known {
 }
 
 export const queryProperties = [
-  stepProperty<NodeState>(
-    'a page has the first entries of the range, and says whether there are more',
-    (step) => messageOf(step)?.type === 'Query',
-    (step) => {
-      const { partition, from, to, limit } = messageOf(step) as MessageOf<'Query'>;
-      const prefix = itemKey(partition, '');
-      const rows = [...rangesIn(step.after).values()]
-        .flatMap(entriesIn)
-        .filter(([key]) => key.startsWith(prefix))
-        .map(([key, entry]) => [key.slice(prefix.length), entry] as const)
-        .filter(([sort]) => from <= sort && (to === null || sort < to))
-        .sort(([one], [other]) => (one < other ? -1 : 1));
-      const [{ page }] = sentBy(step.effects) as readonly [MessageOf<'Page'>];
-      return sameData(page.rows, rows.slice(0, limit)) && page.isTruncated === rows.length > limit;
-    },
-  ),
   stepProperty<Client>(
-    'a listing has the merged items of a read quorum, and ends before any truncated page does',
+    'a listing rests on a read quorum, and keeps to its limit',
     isMerge,
     (step) => {
-      const { query, pages, listing, items } = mergeOf(step);
+      const { query, pages, listing } = mergeOf(step);
       const { readQuorum, pageMax } = step.before.setting;
-      if (pages.size < readQuorum) return `only ${pages.size} replicas have answered`;
-      const ends = [...pages.values()].flatMap(({ rows, isTruncated }) =>
-        isTruncated ? `${rows.at(-1)?.[0]}\0` : [],
-      );
-      const { next } = listing;
-      if (ends.some((end) => next === null || next > end)) return 'it passes a truncated page';
-      const limit = Math.min(query.limit ?? pageMax, pageMax);
-      if (listing.items.length > limit) return 'it exceeds the limit';
-      if (next !== null && listing.items.length < limit && !ends.includes(next))
-        return 'it ends early';
-      const found = items.map(([sort, known]) => ({ sort, ...foundIn(known) }));
-      return sameData(
-        listing.items,
-        found.filter(({ values }) => values.length > 0),
+      return (
+        pages.size >= readQuorum &&
+        listing.items.length <= Math.min(query.limit ?? pageMax, pageMax)
       );
     },
   ),

@@ -15,4 +15,21 @@ export const recorded = {
     "MCMerkleSyncLarge.cfg": [63252, 652715, 30],
     "MCMerkleSyncLiveness.cfg": [1664, 14981, 21],
   },
+  costs: {
+    "messagesPerOperation": 27.1,
+    "messagesPerOperationWithFault": 21.3,
+    "bytesPerOperation": 5720,
+    "bytesPerOperationWithFault": 2960,
+    "messagesPerTickInOutage": 2.45,
+  },
+  mutants: {
+    "a strong read returns at once, and repairs later": 14,
+    "a hint counts for a strong write": 40,
+    "a strong write does not read first": 1,
+    "tombstones go before all replicas have seen the deletion": 4,
+    "of two siblings the last one by the clock is kept": 1,
+    "a hint is forgotten as soon as it is sent": 3,
+    "each hint restarts the handoff timer": "soak",
+    "a query continues past the end of a truncated page": 36,
+  },
 };

@@ -2,7 +2,7 @@
 import { type NodeId, nodeNames, type World } from 'lockstep/model';
 import { dynamoStore } from '../../impl/dynamo-store/dynamo-store.ts';
 
-export const kinds = [
+const kinds = [
   'strongPut',
   'strongDelete',
   'strongGet',

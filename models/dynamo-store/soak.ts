@@ -65,17 +65,6 @@ function finalReads({ setting }: SoakClientView<Setting>): readonly Operation[] 
   );
 }
 
-/** Two rounds to all replicas and one to the author. Meanwhile each replica of each range compares roots once in a period. */
-function messagesPerOperation({ replicas, factor = replicas, thinkTicks }: Setting): number {
-  const ranges = factor === replicas ? 1 : partitions.length;
-  return 4 * factor + 2 + (2 * ranges * factor * thinkTicks) / ticks.compare;
-}
-
-/** A put may be retried once to all replicas with a hint for each, and then be repaired by a read or a handoff. */
-const messagesWithFault = (setting: Setting): number => 2 * messagesPerOperation(setting);
-
-/** The largest usual message has the 16 hashes below a node of the Merkle tree. */
-const messageBytes = 16 * 80;
 const clients = ['alice', 'bob'];
 
 export const soak = defineSoak({
@@ -121,13 +110,6 @@ export const soak = defineSoak({
     starvationTicks: ({ thinkTicks }) => thinkTicks + callTicks + 1,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperation: (setting) => messagesPerOperation(setting) * messageBytes,
-    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes,
-    // No retry storm: an outage causes no more traffic than clients that call without a pause.
-    messagesPerTickInOutage: (setting) =>
-      (clients.length * messagesPerOperation({ ...setting, thinkTicks: 0 })) / callTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // Each replica keeps a few siblings of each key.

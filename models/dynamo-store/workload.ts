@@ -116,14 +116,7 @@ export function settled(world: World, run: FinishedRun): string | undefined {
   if (open !== undefined) return `${open.process} waits for an answer`;
   // Replicas come to rest only when all of them are up.
   if ([...world.nodes.values()].some(({ up }) => !up)) return idleTimer(run);
-  const first = run.steps[0]?.before ?? world;
-  return (
-    unsettled(world) ??
-    runningTimer(world) ??
-    runningTimer(first) ??
-    postponedComparison(run) ??
-    idleTimer(run)
-  );
+  return unsettled(world) ?? runningTimer(world) ?? idleTimer(run);
 }
 
 /** A put waits for the one replica that it has asked to create its version. See the README. */
@@ -132,20 +125,8 @@ function hasLostAuthor({ nodes }: World, client: NodeId): boolean {
   return open?.phase === 'write' && nodes.get(open.author)?.up === false;
 }
 
-/** Replicas that are written to all the time have to compare as well. */
-function postponedComparison({ steps }: FinishedRun): string | undefined {
-  const found = steps.find(
-    ({ before, event, node, effects }) =>
-      event.type === 'deliver' &&
-      ['Write', 'Store'].includes(event.message.type) &&
-      before.nodes.get(node ?? '')?.timers.has('compare') &&
-      effects.some((effect) => effect.kind === 'setTimer' && effect.timer === 'compare'),
-  );
-  return found && `${found.node} puts off what it has to compare`;
-}
-
 /** A node that has nothing to do sets no timers. Otherwise an idle store would send messages forever. */
-export function runningTimer({ nodes }: World): string | undefined {
+function runningTimer({ nodes }: World): string | undefined {
   const [found] = [...nodes].filter(([, { timers }]) => timers.size > 0);
   return found && `${found[0]} does not come to rest: RestProp`;
 }

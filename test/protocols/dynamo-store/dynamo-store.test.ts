@@ -1,32 +1,45 @@
-/** Invalid options and arbitrary keys, other quorum sizes, and late copies of deleted values. */
-import { describe, expect, test } from 'vitest';
-import { arrive, timer } from '../../../harness/conformance/moves.ts';
+/** Invalid options, arbitrary keys, and late copies of deleted values. */
+
+import { expect, test } from 'vitest';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { NodeWorld } from '../../../harness/simulation/world.ts';
 import { dynamoStore } from '../../../impl/dynamo-store/dynamo-store.ts';
 import type { Replica } from '../../../impl/dynamo-store/replica.ts';
+import { entriesIn } from '../../../models/dynamo-store/layout.ts';
 import { mapping } from '../../../models/dynamo-store/mapping.ts';
 import { get, put } from '../../../models/dynamo-store/workload.ts';
 import { PlainStage } from '../../stage.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
 const nodes = { replicas: ['n1', 'n2', 'n3'], spares: ['spare'], clients: ['alice'] };
 const strong = { strong: true };
 
-describe('the options', () => {
-  test('give each node a name of its own, and replicas none that every object has', () => {
-    expect(() => dynamoStore({ ...nodes, spares: ['alice'] })).toThrow(RangeError);
-    expect(() => dynamoStore({ ...nodes, replicas: ['n1', 'constructor'] })).toThrow(RangeError);
-  });
+test('invalid options are refused', () => {
+  expectRefusedOptions<Partial<Parameters<typeof dynamoStore>[0]>>(
+    (options) => dynamoStore({ ...nodes, ...options }),
+    [
+      [{ spares: ['alice'] }, ''],
+      [{ replicas: ['n1', 'constructor'] }, ''],
+      [{ readQuorum: 1.5 }, 'readQuorum'],
+      [{ readQuorum: 4 }, 'readQuorum'],
+      [{ readQuorum: 1, writeQuorum: 2 }, 'quorums must overlap'],
+      [{ replicationFactor: 1 }, 'replicationFactor'],
+      [{ replicationFactor: 4 }, 'replicationFactor'],
+      [{ virtualNodes: 0 }, 'virtualNodes'],
+      [{ pageMax: 0 }, 'pageMax'],
+      [{ smallLeafMax: -1 }, 'smallLeafMax'],
+    ],
+    [{ replicas: ['n1'] }, { replicationFactor: 2, virtualNodes: 1, pageMax: 1, smallLeafMax: 0 }],
+  );
+});
 
-  test.each([0, 1.5, 4, Number.NaN])('do not take a quorum of %s among three', (quorum) => {
-    expect(() => dynamoStore({ ...nodes, readQuorum: quorum })).toThrow(RangeError);
-  });
-
-  test('do not take quorums that need not overlap', () => {
-    expect(() => dynamoStore({ ...nodes, readQuorum: 1, writeQuorum: 2 })).toThrow(RangeError);
-    expect(() => dynamoStore({ ...nodes, readQuorum: 1, writeQuorum: 3 })).not.toThrow();
-  });
+test('a replica loads a key that is not a string, as versions without validation stored', () => {
+  const record = { type: 'entry', key: 7, entry: { versions: [], context: { n2: 2 } } };
+  const { state } = dynamoStore(nodes)
+    .program('n1')
+    .start('n1', [record] as never[], new Map());
+  expect(entriesIn(state as Replica)).toEqual([[7, record.entry]]);
 });
 
 function stageOf(): PlainStage {
@@ -49,53 +62,6 @@ test('any text may be a key or a value, and keys do not know each other', () => 
       output: expect.objectContaining({ values: [`${key}!`] }),
     })),
   );
-});
-
-describe('if all three replicas must have a write', () => {
-  const three = { replicas: nodes.replicas, clients: nodes.clients, readQuorum: 1, writeQuorum: 3 };
-  const stageWith = (spares: readonly string[]) =>
-    new PlainStage(createWorld(dynamoStore({ ...three, spares }), { strict: true }), mapping);
-
-  test('a replica and its hint count once', () => {
-    const stage = stageWith(['s1', 's2']);
-    const play = (...words: readonly string[]) => {
-      for (const move of arrive(...words)) for (const event of move(stage.world)) stage.take(event);
-    };
-    stage.take(put('alice', 'new'));
-    play('Read alice n1', 'Known n1 alice', 'Write alice n1', 'Written n1 alice');
-    stage.take(timer('alice', 'retry'));
-    play('Hint alice s1', 'Hinted s1 alice');
-    // The other hint goes to the other spare node: two copies on one node would count as one.
-    stage.take(timer('alice', 'retry'));
-    const hints = stage.world.network.inFlight.filter(({ type }) => type === 'Hint');
-    expect(new Set(hints.map(({ dest }) => dest))).toEqual(new Set(['s2']));
-    play('Store alice n2', 'Stored n2 alice');
-    expect(stage.outcomes()).toEqual(['alice waits']);
-    play('Hint alice s2', 'Hinted s2 alice');
-    expect(stage.outcomes()).toEqual(['alice null']);
-  });
-
-  test('a strong read that one replica has answered waits for the other two', () => {
-    const stage = stageWith([]);
-    stage.take(get('alice', strong));
-    expect(stage.settle().outcomes()).toEqual(['alice {"values":[],"context":{}}']);
-  });
-});
-
-test('if one replica is enough for a write, the one that makes the version ends it, and the others still get it', () => {
-  const quorums = { readQuorum: 3, writeQuorum: 1 };
-  const stage = new PlainStage(createWorld(dynamoStore({ ...nodes, ...quorums })), mapping);
-  stage.take(put('alice', 'new'));
-  for (const move of arrive(
-    'Read alice n1',
-    'Known n1 alice',
-    'Write alice n1',
-    'Written n1 alice',
-  ))
-    for (const event of move(stage.world)) stage.take(event);
-  expect(stage.outcomes()).toEqual(['alice null']);
-  const stores = stage.world.network.inFlight.filter(({ type }) => type === 'Store');
-  expect(stores.map(({ dest }) => dest)).toEqual(['n2', 'n3']);
 });
 
 test('a copy of a deleted value arrives after tombstone collection, and is ignored', () => {

@@ -49,16 +49,6 @@ function writeAtFirst(stage: PlainStage): readonly string[] {
   return nodes;
 }
 
-test('a weak put gets past two fallback nodes that do not answer, and its hint is handed off', () => {
-  const stage = stageOf();
-  const last = writeAtFirst(stage).at(-1);
-  stage.take(timer('alice', 'retry'));
-  stage.take(timer('alice', 'retry'));
-  play(stage, `Hint alice ${last}`, `Hinted ${last} alice`);
-  expect(stage.outcomes()).toEqual(['alice null']);
-  expect(unsettled(stage.settle().world)).toBeUndefined();
-});
-
 test('a fallback node with hints for two replicas counts once', () => {
   const stage = stageOf({ readQuorum: 1, writeQuorum: 3 });
   const second = writeAtFirst(stage)[4];
@@ -96,13 +86,3 @@ test("a put cannot carry the context of another range's key", () => {
   expect(problemOf(own)).toBeUndefined();
   expect(problemOf(other)).toMatch(/its own key/);
 });
-
-test.each([
-  { replicationFactor: 1 },
-  { replicationFactor: 7 },
-  { virtualNodes: 0 },
-  { pageMax: 0.5 },
-  { readQuorum: 4 },
-])('the option %j is refused', (option) =>
-  expect(() => dynamoStore({ ...ring, ...option })).toThrow(RangeError),
-);

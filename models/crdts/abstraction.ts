@@ -93,7 +93,7 @@ function nodesOf(state: Rga): unknown {
   return new Map(nodes);
 }
 
-export function placeOf(dot: Dot): unknown {
+function placeOf(dot: Dot): unknown {
   return dot === '' ? 'Root' : tagOf(dot);
 }
 

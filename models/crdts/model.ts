@@ -1,6 +1,5 @@
 /** The model of the CRDTs: configurations with TLC's results, the mapping, scopes and the required evidence. */
 import { defineModel, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
-import { crdts } from '../../impl/crdts/crdts.ts';
 import { strongEventualConsistency } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -8,7 +7,7 @@ import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedThree, refinedTypes, replayed, schema } from './scopes.ts';
+import { refined, refinedThree, refinedTypes, replayed } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { beginnings, clients, owners, settled } from './workload.ts';
@@ -129,7 +128,7 @@ export const model = defineModel({
       }),
     ),
   ],
-  run: { protocol: () => crdts(schema, replayed.nodes), operator: beginnings },
+  run: { protocol: () => replayed, operator: beginnings },
   condition: strongEventualConsistency,
   evidence: {
     operations: 500,

@@ -20,22 +20,14 @@ export const read =
 export const sync =
   (source: string, dest: string): Move =>
   () => [{ type: 'timer', node: source, timer: `sync ${dest}` }];
-/** The whole store. */
-export const sendState =
-  (source: string, dest: string): Move =>
-  () => [{ type: 'timer', node: source, timer: `state ${dest}` }];
-const inTransit =
-  (index: number) =>
+/** Delivers the newest message from one to the other. */
+export const hear =
   (dest: string, source: string): Move =>
   ({ network }) => {
-    const all = network.inFlight.filter((one) => one.source === source && one.dest === dest);
+    const message = network.inFlight.findLast((one) => one.source === source && one.dest === dest);
     // If no such message is in flight, the event is impossible, and the scenario fails.
-    return [{ type: 'deliver', message: all.at(index) ?? { type: 'none', source, dest } }];
+    return [{ type: 'deliver', message: message ?? { type: 'none', source, dest } }];
   };
-/** The newest message from one to the other. */
-export const hear = inTransit(-1);
-/** The oldest one. */
-export const deliverLate = inTransit(0);
 /** One replica sends to the other, and the message is delivered at once. */
 export const syncTo = (source: string, dest: string): readonly Move[] => [
   sync(source, dest),
@@ -44,12 +36,6 @@ export const syncTo = (source: string, dest: string): readonly Move[] => [
 export const collect =
   (node: string): Move =>
   () => [{ type: 'timer', node, timer: 'gc' }];
-export const crash =
-  (node: string): Move =>
-  () => [{ type: 'crash', node }];
-export const restart =
-  (node: string): Move =>
-  () => [{ type: 'restart', node }];
 export const rollBack =
   (node: string, records: number): Move =>
   () => [{ type: 'rollBack', node, records }];

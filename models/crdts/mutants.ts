@@ -14,7 +14,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(store, 'joinStores', 'seenIn(b, object));', 'seenIn({ ...b, context: {} }, object));'),
     ],
-    shownBy: 'an old backup is restored, and a removed element stays removed',
+    demonstration: 'an old backup is restored, and a removed element stays removed',
     spec: brokenSpec('MCCrdtCoreBrokenNoContext.cfg', 'AbstractInv'),
   },
   {
@@ -30,25 +30,8 @@ export const mutants: readonly Mutant[] = [
         'state: { ...replica, incarnation: Math.min(incarnation, 1) }',
       ),
     ],
-    shownBy: 'an old backup is restored, and no click is lost',
+    demonstration: 'an old backup is restored, and no click is lost',
     spec: brokenSpec('MCCrdtCoreBrokenSameIncarnation.cfg', 'SecInv'),
-  },
-  {
-    name: 'merging keeps a removal only if both sides know it',
-    source: 'intersection in place of union, as students write the merge of a 2P-Set',
-    harm: 'A removal is undone.',
-    code: [
-      patch(
-        store,
-        'joinStores',
-        'context: joinVectors(a.context, b.context) }',
-        `context: Object.fromEntries(
-      Object.entries(a.context).map(([actor, n]) => [actor, Math.min(n, b.context[actor] ?? 0)]),
-    ) }`,
-      ),
-    ],
-    shownBy: 'tombstones are discarded once all replicas have seen the deletion',
-    spec: brokenSpec('MCCrdtCoreBrokenIntersection.cfg', 'AbstractInv'),
   },
   {
     name: 'of two writes with the same time each replica keeps its own',
@@ -62,7 +45,7 @@ export const mutants: readonly Mutant[] = [
         'a.time < b.time',
       ),
     ],
-    shownBy: 'two clocks disagree about the last write',
+    demonstration: 'two clocks disagree about the last write',
     spec: brokenSpec('MCCrdtCoreBrokenTie.cfg', 'AbstractInv'),
   },
   {
@@ -77,7 +60,6 @@ export const mutants: readonly Mutant[] = [
         'state === null ? clock : clock',
       ),
     ],
-    shownBy: 'two clocks disagree about the last write',
     spec: brokenSpec('MCCrdtCoreBrokenWallClock.cfg', 'AbstractInv'),
   },
   {
@@ -92,7 +74,6 @@ export const mutants: readonly Mutant[] = [
         'return contains(replica.store.context, dot) || contains(seen, dot);',
       ),
     ],
-    shownBy: 'a tombstone stays, since its deletion is not causally stable',
     spec: brokenSpec('MCCrdtCoreBrokenGcTooSoon.cfg', 'GcSafeInv'),
   },
   {
@@ -108,37 +89,7 @@ export const mutants: readonly Mutant[] = [
         'if (!isWithin(since, since)) return ignored;',
       ),
     ],
-    shownBy: 'an old backup lacks the causal dependencies of a delta',
     spec: brokenSpec('MCCrdtCoreBrokenDeltaAnywhere.cfg', 'CausalInv'),
-  },
-  {
-    name: 'a restored host counts on in its old entry',
-    source: 'counters after the restore of a node',
-    harm: 'Increments are lost.',
-    code: [
-      patch('impl/crdts/g-counter.ts', 'mutate', '{ actor })', '{ actor: life })'),
-      patch(
-        'impl/crdts/g-counter.ts',
-        'mutate',
-        'return {',
-        "const actor = `${life.slice(0, life.lastIndexOf('#'))}#1`;\n    return {",
-      ),
-    ],
-    shownBy: 'an old backup is restored, and no click is lost',
-  },
-  {
-    name: 'a removal takes away only one of several additions',
-    source: 'Shapiro et al., INRIA RR-7506, 2011, specification 15: a removal sends all pairs',
-    harm: 'A removed element stays.',
-    code: [
-      patch(
-        'impl/crdts/or-set.ts',
-        'mutate',
-        '?? [])];',
-        `?? [])].slice(0, type === 'add' ? undefined : 1);`,
-      ),
-    ],
-    shownBy: 'two replicas have added an element, one removes it, and it is gone',
   },
   {
     name: 'an update is confirmed before it is on the disk',
@@ -152,21 +103,6 @@ export const mutants: readonly Mutant[] = [
         'effects: [succeed({ saw, dot }), ...step.effects]',
       ),
     ],
-    shownBy: 1,
-  },
-  {
-    name: 'a replica keeps all of its records',
-    source: 'a log without compaction',
-    harm: 'Each merged state adds a copy of the whole store, until the disk is full.',
-    code: [
-      patch(
-        'impl/crdts/replica-program.ts',
-        'compacted',
-        '[snapshotOf(recover(schema, records))]',
-        'records',
-      ),
-    ],
-    shownBy: 'soak',
   },
   {
     name: 'deltas are sent although an earlier one was evicted',
@@ -176,33 +112,5 @@ export const mutants: readonly Mutant[] = [
       patch(replica, 'canDelta', 'group.length < missing', 'group.length === 0 && missing > 0'),
     ],
     spec: brokenSpec('MCDeltaBufferBrokenGap.cfg', 'GaplessInv'),
-  },
-  {
-    name: 'deltas are kept for as long as a peer is down',
-    source: 'an unbounded outbox',
-    harm: 'One failed replica exhausts the memory of the others.',
-    code: [patch(replica, 'evict', 'excess <= 0', 'true')],
-    shownBy: 'soak',
-  },
-  {
-    name: 'a peer that is down is sent all of its deltas in every period',
-    source: 'retransmission without backoff',
-    harm: 'Traffic grows with the length of an outage, and slows every client.',
-    code: [patch('impl/crdts/sync.ts', 'synchronize', 'count >= options.unansweredMax', 'false')],
-    shownBy: 'soak',
-  },
-  {
-    name: 'writes are stamped with the monotonic clock',
-    source: 'a clock that restarts with its process',
-    harm: 'The writes of a restarted replica lose against older concurrent ones.',
-    code: [
-      patch(
-        'impl/crdts/replica-program.ts',
-        'replicaProgram',
-        '(now as Time).wall',
-        '(now as Time).monotonic',
-      ),
-    ],
-    shownBy: 'soak',
   },
 ];

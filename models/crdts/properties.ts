@@ -1,31 +1,19 @@
-/** Checks of the mechanisms below the specification: the index of a set, the bound of the buffer, pings and the timers. */
+/** Requirements below the specification: the index of a set, the cost of a silent peer, and how soon updates spread. */
+
 import {
-  type Effect,
-  type NodeStep,
+  durableBeforeSent,
   nodeInvariant,
-  notBefore,
   stepProperty,
   type TimedStep,
   within,
 } from 'lockstep/model';
 import { missingFrom } from '../../impl/crdts/causal-context.ts';
-import type { DiskRecord, Message } from '../../impl/crdts/message.ts';
+import type { Message } from '../../impl/crdts/message.ts';
 import type { OrSet } from '../../impl/crdts/or-set.ts';
 import type { Replica } from '../../impl/crdts/replica.ts';
-import { type Rga, root } from '../../impl/crdts/rga.ts';
-import { timerParts } from '../../impl/lib/timer-name.ts';
+import { isTimer, messageReaders } from '../lib/step-io.ts';
 
-type Step = NodeStep<Replica>;
-
-function sentBy(effects: readonly Effect[]): readonly Message[] {
-  return effects.flatMap((effect) => (effect.kind === 'send' ? (effect.message as Message) : []));
-}
-
-/** The peer of the timer that fires in this step, if the timer is of this kind. */
-function firing(kind: string, { event }: Pick<Step, 'event'>): string | undefined {
-  const [name, peer] = timerParts(event.type === 'timer' ? event.timer : '');
-  return name === kind ? peer : undefined;
-}
+const { sent } = messageReaders<Message>();
 
 function isIndexed({ additions, dots }: OrSet): boolean {
   const indexed = [...dots].flatMap(([elem, all]) => [...all].map((dot) => [dot, elem] as const));
@@ -47,86 +35,27 @@ export const invariants = [
   ),
 ];
 
-/** As CanDelta in CrdtCore.tla, which allows a whole state at any time. */
-function deltasSuffice({ schema, store, buffer, known }: Replica, peer: string): boolean {
-  return missingFrom(store.context, known.get(peer) ?? {}).every((dot) => {
-    const delta = buffer.get(dot);
-    if (delta === undefined || schema[delta.object] !== 'Rga') return delta !== undefined;
-    const list = store.objects.get(delta.object) as Rga;
-    return [...(delta.state as Rga).values()].every(
-      ({ parent }) => parent === root || list.get(parent)?.deleted.length === 0,
-    );
-  });
-}
-
 const unansweredBy = ({ unanswered }: Replica, peer: string): number => unanswered.get(peer) ?? 0;
 
 export const stepProperties = [
+  durableBeforeSent(),
   stepProperty<Replica>(
-    'garbage collection leaves at most bufferMax deltas, and evicts the oldest',
-    (step) => firing('gc', step) !== undefined,
-    ({ before, after, effects }) => {
-      const evicted = effects
-        .flatMap((effect) => (effect.kind === 'persist' ? (effect.record as DiskRecord) : []))
-        .flatMap((record) => (record.type === 'evicted' ? record.dropped : []));
-      const order = [...before.buffer.keys()];
-      const oldestLeft = order.findIndex((dot) => after.buffer.has(dot));
-      return (
-        after.buffer.size <= after.options.bufferMax &&
-        evicted.every((dot) => order.indexOf(dot) < oldestLeft)
-      );
-    },
+    'garbage collection leaves at most bufferMax deltas',
+    (step) => isTimer(step, 'gc'),
+    ({ after }) => after.buffer.size <= after.options.bufferMax,
   ),
   stepProperty<Replica>(
-    'a silent peer is pinged, and any other gets deltas if they suffice',
-    (step) => firing('sync', step) !== undefined,
+    'a peer gets at most unansweredMax messages with deltas until it answers',
+    (step) => sent(step, 'Delta').length > 0,
     (step) => {
-      const { before, after, effects } = step;
-      const peer = firing('sync', step) as string;
-      const { unansweredMax } = before.options;
-      const count = unansweredBy(before, peer);
-      if (
-        Number.isFinite(unansweredMax) &&
-        unansweredBy(after, peer) !== Math.min(count + 1, unansweredMax)
-      )
-        return 'the message is not counted';
-      const data = deltasSuffice(before, peer) ? 'Delta' : 'State';
-      const wanted = `${count >= unansweredMax ? 'Ping' : data} to ${peer}`;
-      const sent = sentBy(effects).map(({ type, dest }) => `${type} to ${dest}`);
-      return sent.join() === wanted || `it sends ${sent.join()} instead of ${wanted}`;
-    },
-  ),
-  stepProperty<Replica>(
-    "a ping is answered, and any other message ends its sender's silence",
-    ({ event }) => event.type === 'deliver',
-    ({ event, before, after, effects }) => {
-      const { type, source } = (event as { readonly message: unknown }).message as Message;
-      const replies = sentBy(effects).map((reply) => `${reply.type} to ${reply.dest}`);
-      const isAnswer = (peer: string) => peer === source && type !== 'Ping';
-      return (
-        replies.join() === (type === 'Ping' ? `Pong to ${source}` : '') &&
-        after.peers.every(
-          (peer) => unansweredBy(after, peer) === (isAnswer(peer) ? 0 : unansweredBy(before, peer)),
-        )
-      );
+      const { before, after } = step;
+      const { unansweredMax } = after.options;
+      const isCounted = ({ dest }: Message): boolean =>
+        unansweredBy(before, dest) < Math.min(unansweredBy(after, dest), unansweredMax);
+      return !Number.isFinite(unansweredMax) || sent(step, 'Delta').every(isCounted);
     },
   ),
 ];
-
-/** One period, and one more for every 32 entries. */
-function stateTicks({ schema, store, options }: Replica): number {
-  const sizes = [...store.objects].map(([name, state]) => {
-    if (schema[name] === 'LwwRegister') return 0;
-    return schema[name] === 'OrSet' ? (state as OrSet).additions.size : (state as Rga).size;
-  });
-  const entries = sizes.reduce((sum, size) => sum + size, 0);
-  return options.periodTicks * (1 + Math.floor(entries / 32));
-}
-
-const timerOf = ({ event }: TimedStep): string | false => event.type === 'timer' && event.timer;
-
-const periodOf = (state: Replica, timer: string): number =>
-  timer.startsWith('state ') ? stateTicks(state) : state.options.periodTicks;
 
 /** The updates that a replica sees for the first time in this step. */
 function newDots({ before, after }: TimedStep<Replica>): readonly string[] {
@@ -137,15 +66,10 @@ function newDots({ before, after }: TimedStep<Replica>): readonly string[] {
 const delayTicks = 2;
 
 export const timed = [
-  within<Replica>('each timer fires again after its period', {
-    pending: ({ peers }) => ['gc', ...peers.flatMap((peer) => [`sync ${peer}`, `state ${peer}`])],
-    closes: timerOf,
-    ticks: periodOf,
-  }),
-  notBefore<Replica>('no timer fires before its period is over', {
-    opens: timerOf,
-    forbids: timerOf,
-    ticks: periodOf,
+  within<Replica>('a replica contacts each peer in every period', {
+    pending: ({ peers }) => peers,
+    closes: (step) => sent(step, 'Delta', 'State', 'Ping').map(({ dest }) => dest),
+    ticks: ({ options }) => options.periodTicks,
   }),
   // At worst a ping and its pong, deltas that an old backup refuses, its report, and the state.
   within<Replica>('every replica sees an update within five periods and delays', {

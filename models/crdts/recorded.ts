@@ -18,4 +18,21 @@ export const recorded = {
     "MCCrdtCoreLivenessDelta.cfg": [1580, 13169, 20],
     "MCCrdtCoreLivenessBackupLarge.cfg": [4636, 31049, 17],
   },
+  costs: {
+    "messagesPerOperation": 4.6,
+    "messagesPerOperationWithFault": 4.58,
+    "bytesPerOperation": 2270,
+    "bytesPerOperationWithFault": 1700,
+    "messagesPerTickAtRest": 4.05,
+  },
+  mutants: {
+    "a replica confuses removed with never seen": 6,
+    "a replica keeps its old incarnation after a restore from an old backup": 1,
+    "of two writes with the same time each replica keeps its own": 9,
+    "a write trusts a slow clock, and loses against what it replaces": 1,
+    "a deleted letter is discarded before its deletion is stable": 1,
+    "a delta is merged before its causal dependencies": 30,
+    "an update is confirmed before it is on the disk": 1,
+    "deltas are sent although an earlier one was evicted": 1,
+  },
 };

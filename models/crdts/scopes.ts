@@ -1,5 +1,7 @@
 /** The fixed scopes: a store of all six types, two with a sequence, and one with the five other types. */
-import type { NodeId, Protocol, World } from 'lockstep/model';
+
+import type { NodeId, Protocol } from 'lockstep/model';
+import { setupOf, withSetup } from 'lockstep/model';
 import { crdts } from '../../impl/crdts/crdts.ts';
 import type { Options } from '../../impl/crdts/options.ts';
 import type { Schema } from '../../impl/crdts/store.ts';
@@ -53,17 +55,11 @@ const typesSetting = {
   replicas: ['a', 'b'],
 } as const satisfies Setting;
 
-/** A protocol carries its setting. Its list of nodes cannot identify it, because an automatic mutant replaces that list. */
-type ProtocolWithSetting = Protocol & { readonly setting?: Setting };
-
 /** Counting unanswered messages would multiply the worlds of refine. */
 const withoutPings = { unansweredMax: Number.POSITIVE_INFINITY };
 
-export function protocolOf(
-  setting: Setting,
-  options: Partial<Options> = withoutPings,
-): ProtocolWithSetting {
-  return { ...crdts(setting.schema, setting.replicas, options), setting };
+export function protocolOf(setting: Setting, options: Partial<Options> = withoutPings): Protocol {
+  return withSetup(crdts(setting.schema, setting.replicas, options), setting);
 }
 
 export const replayed = protocolOf(replayedSetting, {});
@@ -71,9 +67,7 @@ export const refined = protocolOf(refinedSetting);
 export const refinedThree = protocolOf(threeSetting);
 export const refinedTypes = protocolOf(typesSetting);
 
-export function settingOf({ protocol }: World): Setting {
-  return (protocol as ProtocolWithSetting).setting ?? replayedSetting;
-}
+export const settingOf = setupOf<Setting>;
 
 /** The updates of one incarnation, and of all replicas; as in MCCrdtCoreCodeRefine*.cfg. */
 export const refinedBounds = { updatesMax: 1, opsMax: 2 } as const;

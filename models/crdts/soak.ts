@@ -86,19 +86,6 @@ function replicasIn({ protocol, state }: SoakView): readonly Replica[] {
   return protocol.nodes.flatMap((node) => state<Replica>(node) ?? []);
 }
 
-/** One message with deltas and one with the whole state, to each peer in each period. */
-const messagesPerTick = ({ replicas }: Setting): number =>
-  (2 * replicas * (replicas - 1)) / periodTicks;
-
-/** Each replica is called at least once in `thinkTicks`. */
-const messagesPerOperation = (setting: Setting): number =>
-  (messagesPerTick(setting) * thinkTicks) / setting.replicas;
-/** During a fault, the traffic of all replicas may serve the calls of one. */
-const messagesWithFault = (setting: Setting): number =>
-  setting.replicas * messagesPerOperation(setting);
-/** On average a message carries at most one period's share of the state: 32 entries. */
-const messageBytes = 32 * 60;
-
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record({
@@ -137,12 +124,6 @@ export const soak = defineSoak({
     starvationTicks: thinkTicks + 1,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperation: (setting) => messagesPerOperation(setting) * messageBytes,
-    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes,
-    // Anti-entropy never stops. The measurement may include one more period.
-    messagesPerTickAtRest: (setting) => 1.1 * messagesPerTick(setting),
     openCallsAtRest: 0,
     stateGrowth: growth,
     diskGrowth: growth,

@@ -20,7 +20,7 @@ import { readObject } from '../../impl/crdts/store.ts';
 import { dotsOf, durablesOf } from './abstraction.ts';
 import { refinedBounds, settingOf } from './scopes.ts';
 
-export const callsMax = 8;
+const callsMax = 8;
 
 /** A replica without an incarnation gets a new one; all others are called. */
 export function clients(world: World): readonly Event[] {

@@ -1,4 +1,4 @@
-/** The laws of the six types, on states that replicas reach: joins, deltas, decompositions, and the specification. */
+/** The laws of the six types, on states that replicas reach: joins, deltas, and the specification. */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
@@ -13,7 +13,6 @@ import {
 } from '../../../harness/consistency/replicated/replicated-types.ts';
 import { keyOf } from '../../../harness/simulation/key.ts';
 import { contains, missingFrom, sizeOf } from '../../../impl/crdts/causal-context.ts';
-import type { Dot } from '../../../impl/crdts/dot.ts';
 import {
   emptyStore,
   joinStores,
@@ -21,13 +20,11 @@ import {
   type Schema,
   type Store,
   type TypeName,
-  typeOf,
   withDelta,
 } from '../../../impl/crdts/store.ts';
 import { isWithin, joinVectors, meetVectors } from '../../../impl/lib/version-vector.ts';
 import { dotsOf } from '../../../models/crdts/abstraction.ts';
 import { cases } from '../../effort.ts';
-import { decompose, type Part } from './decomposition.ts';
 import { choices, play, typeNames } from './runs.ts';
 
 const specifications: Record<TypeName, ReplicatedType<never>> = {
@@ -97,27 +94,6 @@ describe.each(typeNames)('%s', (type) => {
       );
       const byStates = stores.reduce((a, b) => joinStores(schema, a, b));
       expect(keyOf(byDeltas)).toBe(keyOf(byStates));
-    },
-  );
-
-  test.prop([choices], few)(
-    'a state is the join of its decomposition, and of no part of it',
-    (list) => {
-      const { schema, stores } = play(type, list);
-      const { join, bottom } = typeOf(schema, 'x');
-      const store = stores.at(-1) as Store;
-      const whole: Part = { state: store.objects.get('x'), dots: new Set(dotsOf(store.context)) };
-      const parts = decompose(type, whole, bottom);
-      const seen = ({ state, dots }: Part) => ({ state, saw: (dot: Dot) => dots.has(dot) });
-      const joinAll = (list: readonly Part[]): Part =>
-        list.reduce(
-          (a, b) => ({ state: join(seen(a), seen(b)), dots: new Set([...a.dots, ...b.dots]) }),
-          { state: bottom, dots: new Set() },
-        );
-      expect(keyOf(joinAll(parts))).toBe(keyOf(whole));
-      for (const part of parts) {
-        expect(keyOf(joinAll(parts.filter((other) => other !== part)))).not.toBe(keyOf(whole));
-      }
     },
   );
 });

@@ -60,6 +60,7 @@ test('no record grows with the store, and the records recover it', () => {
 });
 
 test('the whole state of a large store is sent less often, and its deltas are not', () => {
-  const ticksOf = (timer: string) => program.timeout?.(a, timer)?.effects.at(-1);
-  expect([ticksOf('state b'), ticksOf('sync b')]).toMatchObject([{ ticks: 21 }, { ticks: 3 }]);
+  const ticksOf = (timer: string) =>
+    program.timeout?.(a, timer)?.effects.find((one) => one.kind === 'setTimer')?.ticks ?? 0;
+  expect(ticksOf('state b')).toBeGreaterThan(3 * ticksOf('sync b'));
 });

@@ -28,6 +28,7 @@ test('concurrent objects in an MV register are in the same order before and afte
     mvRegister.value(new Map(values.map((value, index) => [`r${index}#1.1`, value])));
   expect(read(written)).toEqual(read(fromBytes(toBytes(written)) as unknown[]));
   expect(read(written)).toHaveLength(2);
+  expect(read([['x'], { 0: 'x' }])).toHaveLength(2);
 });
 
 test('a counter beyond 2^53 has the same value in whichever order its entries arrived', () => {

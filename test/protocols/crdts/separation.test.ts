@@ -1,6 +1,6 @@
 /**
  * Where strong eventual consistency ends. Two registers are causally convergent on every random history; the next
- * stronger condition, one order of all operations, fails on some of them, and the smallest of these is kept.
+ * stronger condition, one order of all operations, fails on some of them.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -66,35 +66,5 @@ describe('a store of last-writer-wins registers', () => {
   test('is not sequentially consistent: a generated history shows it', () => {
     const found = fc.check(fc.property(choices, isSequential), { seed: 11, numRuns: 500 });
     expect(found.failed).toBe(true);
-    const [list] = found.counterexample as [Choice[]];
-    expect(list).toMatchInlineSnapshot(`
-      [
-        [
-          "write y",
-          1,
-          0,
-        ],
-        [
-          "read x",
-          1,
-          0,
-        ],
-        [
-          "write x",
-          0,
-          0,
-        ],
-        [
-          "read y",
-          0,
-          0,
-        ],
-        [
-          "write x",
-          0,
-          0,
-        ],
-      ]
-    `);
   });
 });

@@ -87,7 +87,7 @@ const ofClients = [
   ),
   stepProperty<Client>(
     'a client answers ok only when a phase 2 quorum has accepted its ballot',
-    (step) => outcomeIn(step)?.type === 'ok',
+    (step) => isClient(step.before) && outcomeIn(step)?.type === 'ok',
     (step) => repliers(step, 'Accepted') >= step.before.setting.acceptQuorum,
   ),
   stepProperty<Client>(

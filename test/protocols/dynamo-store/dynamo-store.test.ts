@@ -19,8 +19,8 @@ test('invalid options are refused', () => {
   expectRefusedOptions<Partial<Parameters<typeof dynamoStore>[0]>>(
     (options) => dynamoStore({ ...nodes, ...options }),
     [
-      [{ spares: ['alice'] }, ''],
-      [{ replicas: ['n1', 'constructor'] }, ''],
+      [{ spares: ['alice'] }, 'a name of its own'],
+      [{ replicas: ['n1', 'constructor'] }, 'a member of all objects'],
       [{ readQuorum: 1.5 }, 'readQuorum'],
       [{ readQuorum: 4 }, 'readQuorum'],
       [{ readQuorum: 1, writeQuorum: 2 }, 'quorums must overlap'],

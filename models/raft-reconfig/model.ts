@@ -1,11 +1,12 @@
-/** Raft with membership changes: what is checked, TLC's counts, and how much must have happened to count as evidence. */
+/** Raft with membership changes: what is checked, and how much must have happened to count as evidence. */
 import { defineModel } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { storeWithMembers } from './object.ts';
-import { propertiesOf } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { everyChange, replacement, shrinking } from './refinement.ts';
 import { run } from './run.ts';
@@ -13,7 +14,6 @@ import { scenarios } from './scenarios.ts';
 import { configured, replayedSetting, sectorBytes } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timed } from './timed.ts';
 import { settled, workload } from './workload.ts';
 
 const { clients, voters } = replayedSetting;
@@ -52,10 +52,14 @@ export const model = defineModel({
       file: 'MCRaftReconfigDebugAllReplaced.cfg',
       expect: { violation: 'DebugAllReplaced', states: 15 },
     },
+    ...brokenConfigs({
+      'MCRaftReconfigBrokenNoRollback.cfg': 'LatestConfigInv',
+      'MCRaftReconfigBrokenStuckJoint.cfg': 'ReconfigCompletesProp',
+      'MCRaftReconfigBrokenWiped.cfg': 'LeaderCompletenessInv',
+    }),
   ],
   mapping,
-  ...propertiesOf(replayedSetting),
-  timed,
+  checks,
   messageChecks,
   fairness: { retransmits: true },
   replay: {

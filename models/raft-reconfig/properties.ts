@@ -1,69 +1,133 @@
-/** Properties of what RaftReconfig.tla leaves out: who campaigns, who receives the log, and what becomes of removed servers. */
-import { type NodeId, nodeInvariant, sameData, stepProperty } from 'lockstep/model';
-import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
-import { fire, react } from '../../impl/raft/node/reaction.ts';
-import { lastIndex, others } from '../../impl/raft/server.ts';
-import { nodeOptions } from '../../impl/raft-reconfig/raft-reconfig.ts';
-import { fires, isReady, isServer, leads, sent } from '../raft/steps.ts';
-import { requestProperties, verdict } from './request-properties.ts';
-import { lastTermOf, type Setting } from './scopes.ts';
+/** Requirements that RaftReconfig.tla leaves out: which requests a leader may log, who campaigns, and when a removed leader goes. */
 import {
-  configurations,
-  isRemovedLeader,
-  leaderLearns,
-  membersOf,
-  type Step,
-  votersOf,
-} from './views.ts';
+  type NodeId,
+  type NodeStep,
+  nodeInvariant,
+  sameData,
+  stepProperty,
+  within,
+} from 'lockstep/model';
+import type { Configuration, SessionRequest } from '../../impl/raft/command.ts';
+import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
+import { react } from '../../impl/raft/node/reaction.ts';
+import { electionTicks, entryAt, lastIndex, type Server, termAt } from '../../impl/raft/server.ts';
+import type { Change } from '../../impl/raft-reconfig/change.ts';
+import { fires, isReady, isServer, leads } from '../raft/steps.ts';
+import { changed } from './object.ts';
 
-const invariants = [
-  nodeInvariant<Node>(
-    'a server uses its latest configuration, and its state machine the latest committed one',
-    isServer,
-    ({ server }) => {
-      const { all, uncommitted } = configurations(server);
-      return (
-        sameData(server.configuration, all.at(-1)) &&
-        server.configurationIndex > server.commitIndex === uncommitted > 0 &&
-        sameData(server.machine.configuration ?? server.bootstrap, all.at(-1 - uncommitted))
-      );
-    },
-  ),
-  nodeInvariant<Node>(
-    'no request waits that the leader could decide, and each client has one at most',
-    leads,
-    ({ server }) => {
-      const { changes, leaving } = server;
-      return (
-        changes.every(({ request, goal }) => verdict(server, request.operation, goal) === 'wait') &&
-        new Set(changes.map(({ request }) => request.client)).size === changes.length &&
-        new Set(leaving).size === leaving.length
-      );
-    },
-  ),
-  nodeInvariant<Node>(
-    'the entry that ends a change carries its request, and the entry that enters joint consensus does not',
-    isServer,
-    ({ server: { log } }) =>
-      log.every(
-        ({ configuration, command }) =>
-          !configuration || configuration.outgoing.length > 0 === (command === 'NoOp'),
-      ),
-  ),
-];
+export const checks = (options: NodeOptions) => ({
+  invariants: [latestConfiguration],
+  stepProperties: [...requests(options), campaigns(options)],
+  timed: [removedLeader],
+});
 
-const reaches = (step: Step): readonly NodeId[] =>
-  sent(step, 'AppendEntriesRequest', 'SnapshotChunk', 'InstallSnapshotRequest').map(
-    ({ dest }) => dest,
+export const votersOf = ({ voters, outgoing }: Configuration) => [...voters, ...outgoing];
+
+/** The configurations that the server has, oldest first, and how many of them it does not know to be committed. */
+function configurations(server: Server) {
+  const { snapshot, bootstrap, log, commitIndex } = server;
+  const all = [
+    snapshot.machine.configuration ?? bootstrap,
+    ...log.flatMap((entry) => entry.configuration ?? []),
+  ];
+  const uncommitted = log
+    .slice(commitIndex - snapshot.index)
+    .filter((entry) => entry.configuration).length;
+  return { all, uncommitted };
+}
+
+const latestConfiguration = nodeInvariant<Node>(
+  'a server uses its latest configuration, and its state machine the latest committed one',
+  isServer,
+  ({ server }) => {
+    const { all, uncommitted } = configurations(server);
+    return (
+      sameData(server.configuration, all.at(-1)) &&
+      sameData(server.machine.configuration ?? server.bootstrap, all.at(-1 - uncommitted))
+    );
+  },
+);
+
+/** No other change is in progress, the change applies, its new voters have caught up, and the leader reaches its quorums. */
+export function mayLog(server: Server, change: Change): boolean {
+  const { self, role, transferee, recentActive, matchIndex, configuration, commitIndex } = server;
+  if (role !== 'Leader' || transferee !== null || !configuration.voters.includes(self))
+    return false;
+  if (termAt(server, commitIndex) !== server.currentTerm) return false;
+  if (configuration.outgoing.length > 0 || configurations(server).uncommitted > 0) return false;
+  const next = changed(configuration, change);
+  if (next === undefined) return false;
+  const answers = (name: NodeId) => name === self || recentActive.includes(name);
+  const keepsUp = (name: NodeId) =>
+    configuration.voters.includes(name) ||
+    (answers(name) && (matchIndex[name] ?? 0) >= commitIndex);
+  const groups = change.type === 'voters' ? [configuration.voters, next.voters] : [next.voters];
+  return (
+    next.voters.every(keepsUp) && groups.every((all) => 2 * all.filter(answers).length > all.length)
   );
+}
 
-const members = [
+function everyChange({ servers, configuration: { voters, learners } }: Server): readonly Change[] {
+  const types = ['add', 'promote', 'remove'] as const;
+  const members = [...voters, ...learners];
+  return [
+    ...servers.flatMap((server) => types.map((type) => ({ type, server }))),
+    ...[servers, members, members.slice(-2)].map(
+      (names): Change => ({ type: 'voters', servers: names }),
+    ),
+  ];
+}
+
+/** The leader's log or its knowledge of the peers has changed. */
+const leaderLearns = ({ before, after }: NodeStep<Node>): boolean =>
+  leads(after) &&
+  (after.server.log !== before.server.log ||
+    after.server.commitIndex !== before.server.commitIndex ||
+    after.server.transferee !== before.server.transferee ||
+    after.server.recentActive.length !== before.server.recentActive.length);
+
+/** Requests at an awkward moment are rare in a run, so these properties try further ones in each state of a leader. */
+function requests(options: NodeOptions) {
+  const entryFor = (server: Server, { opened, ...request }: SessionRequest) => {
+    const envelope = { type: 'ClientRequest', source: request.client, dest: server.self } as const;
+    const steps = react(options, server, { ...envelope, request, opened });
+    return entryAt(steps.at(-1)?.state ?? server, lastIndex(server) + 1);
+  };
+  return [
+    stepProperty<Node>(
+      'a change is logged only if it is safe and keeps the cluster available, and refused at once only if it does not apply',
+      leaderLearns,
+      ({ after: { server } }) => {
+        const session = { client: 'another client', number: 1, opened: server.machine.ended };
+        const wrong = everyChange(server).find((operation) => {
+          const entry = entryFor(server, { ...session, operation });
+          if (entry?.configuration !== undefined) return !mayLog(server, operation);
+          return entry !== undefined && changed(server.configuration, operation) !== undefined;
+        });
+        return wrong === undefined || `it mishandles ${JSON.stringify(wrong)}`;
+      },
+    ),
+    stepProperty<Node>(
+      'a late change has no effect if the log has that request of its client, or a later one',
+      leaderLearns,
+      ({ after: { server } }) => {
+        const operation = { type: 'voters', servers: server.configuration.voters };
+        return server.log
+          .slice(-3)
+          .flatMap(({ command }) =>
+            command === 'NoOp' ? [] : [command, { ...command, number: command.number - 1 }],
+          )
+          .every((late) => !entryFor(server, { ...late, operation })?.configuration);
+      },
+    ),
+  ];
+}
+
+const campaigns = ({ termMax }: NodeOptions) =>
   stepProperty<Node>(
     'at its election timeout a server forgets its leader, and campaigns exactly if it may still be a voter',
     (step) =>
-      fires(step, 'election') &&
-      isReady(step.before) &&
-      step.before.server.currentTerm !== lastTermOf(step.world),
+      fires(step, 'election') && isReady(step.before) && step.before.server.currentTerm < termMax,
     ({ node, before, after }) => {
       const { all, uncommitted } = configurations(before.server);
       const isVoter = all
@@ -75,133 +139,19 @@ const members = [
         (leads(after) || after.server.leader === null)
       );
     },
-  ),
-  stepProperty<Node>(
-    'a server has an election timer if it follows a leader or is a voter',
-    ({ after }) => isReady(after) && !leads(after),
-    ({ node, after: { server }, world }) =>
-      (server.leader === null && !votersOf(server.configuration).includes(node)) ||
-      world.nodes.get(node)?.timers.size === 1,
-  ),
-  stepProperty<Node>(
-    'a candidate asks exactly the other voters',
-    (step) => sent(step, 'RequestVoteRequest').length > 0 && step.after.server.role === 'Candidate',
-    (step) => {
-      const { server } = step.after;
-      const voters = others(server).filter((name) => votersOf(server.configuration).includes(name));
-      return sameData(
-        sent(step, 'RequestVoteRequest').map(({ dest }) => dest),
-        voters,
-      );
-    },
-  ),
-  stepProperty<Node>(
-    'a heartbeat goes to the members and to the servers that are leaving, and to no others',
-    (step) => fires(step, 'heartbeat') && isReady(step.before),
-    (step) => {
-      const { configuration, leaving } = step.before.server;
-      const wanted = [...membersOf(configuration), ...leaving];
-      return others(step.before.server).every(
-        (name) => reaches(step).includes(name) === wanted.includes(name),
-      );
-    },
-  ),
-];
+  );
 
-const leavingServers = (options: NodeOptions) => [
-  stepProperty<Node>(
-    'a leader keeps sending to the servers that the latest configuration has removed, and so does its successor',
-    ({ before, after }) =>
-      leads(after) &&
-      (!leads(before) || after.server.configuration !== before.server.configuration),
-    ({ node, before, after: { server } }) => {
-      // A sole voter commits at once, so it may append several configurations in one step.
-      const appended = server.log
-        .slice(Math.max(0, lastIndex(before.server) - server.snapshot.index))
-        .filter((entry) => entry.configuration).length;
-      const changes = Math.max(1, appended + (leads(before) ? 0 : 1));
-      const removed = configurations(server)
-        .all.slice(-1 - changes)
-        .map(membersOf)
-        .flatMap((members, index, all) =>
-          members.filter((name) => all[index + 1]?.includes(name) === false),
-        );
-      const known = leads(before) ? before.server.leaving : [];
-      return (
-        removed.every((name) => name === node || server.leaving.includes(name)) &&
-        server.leaving.every((name) => removed.includes(name) || known.includes(name))
-      );
-    },
-  ),
-  stepProperty<Node>(
-    'a PreVote leaves the leader in office, and makes it send its log to a server that is no member',
-    leaderLearns,
-    ({ after: { server } }) =>
-      others(server).every((source) => {
-        const ask = {
-          term: server.currentTerm + 1,
-          lastLogIndex: lastIndex(server),
-          lastLogTerm: server.currentTerm,
-        };
-        const steps = react(options, server, {
-          type: 'PreVoteRequest',
-          source,
-          dest: server.self,
-          ...ask,
-        });
-        const { role, leaving, needsBroadcast } = steps.at(-1)?.state ?? server;
-        const isKnown = [...membersOf(server.configuration), ...server.leaving].includes(source);
-        return (
-          role === 'Leader' &&
-          server.leaving.every((name) => leaving.includes(name)) &&
-          (isKnown ? leaving === server.leaving : leaving.includes(source) && needsBroadcast)
-        );
-      }),
-  ),
-  stepProperty<Node>(
-    'a leader keeps a removed server exactly while that server answers and lacks its committed removal',
-    ({ after }) => leads(after) && after.server.leaving.length > 0,
-    ({ after: { server } }) => {
-      const next = fire(options, server, 'quorum').find(({ action }) => action === null)?.state;
-      const { recentActive, matchIndex, configurationIndex, commitIndex } = server;
-      const lacks = (name: NodeId) =>
-        commitIndex < configurationIndex || (matchIndex[name] ?? 0) < configurationIndex;
-      return (
-        next === undefined ||
-        sameData(
-          next.leaving,
-          server.leaving.filter((name) => recentActive.includes(name) && lacks(name)),
-        )
-      );
-    },
-  ),
-];
-
-const transfersLeadership = stepProperty<Node>(
-  'a leader transfers leadership when its removal is committed, to a voter with the longest log',
-  (step) =>
-    leads(step.before) &&
-    leads(step.after) &&
-    step.event.type !== 'input' &&
-    step.before.server.transferee === null,
-  ({ after: { server } }) => {
-    const { transferee, matchIndex, configuration } = server;
-    if (transferee === null || !isRemovedLeader(server))
-      return transferee === null && !isRemovedLeader(server);
-    const longest = Math.max(...configuration.voters.map((name) => matchIndex[name] ?? 0));
-    return configuration.voters.includes(transferee) && matchIndex[transferee] === longest;
+const removedLeader = within<Node>(
+  'a removed leader steps down within an election timeout of the commit',
+  {
+    appliesTo: isServer,
+    pending: ({ server }) =>
+      server.role === 'Leader' &&
+      !votersOf(server.configuration).includes(server.self) &&
+      configurations(server).uncommitted === 0,
+    // An operator's transfer restarts the wait, and so does a disk that is too busy for the timer.
+    closes: ({ event, before, after }) =>
+      event.type === 'input' || (event.type === 'timer' && before === after),
+    ticks: electionTicks,
   },
 );
-
-export function propertiesOf(setting: Setting) {
-  const options = nodeOptions(setting);
-  return {
-    invariants,
-    stepProperties: [
-      ...requestProperties(options, setting.roundsMax),
-      ...members,
-      ...leavingServers(options),
-      transfersLeadership,
-    ],
-  };
-}

@@ -12,4 +12,22 @@ export const recorded = {
     "MCRaftReconfigRefineShrinkLarge.cfg": [186, 705, 18],
     "MCRaftReconfigRefineJointLarge.cfg": [265, 936, 27],
   },
+  costs: {
+    "messagesPerOperation": 23.8,
+    "messagesPerOperationWithFault": 22.8,
+    "bytesPerOperation": 3040,
+    "bytesPerOperationWithFault": 2720,
+    "messagesPerTickInOutage": 0.045,
+    "messagesPerTickAtRest": 0.75,
+  },
+  mutants: {
+    "a new leader changes the membership before it has committed an entry": 1,
+    "a second change begins while the first is uncommitted": 1,
+    "a follower uses a configuration only once it is applied": 1,
+    "a learner is promoted before it has caught up": 4,
+    "a joint configuration asks only the new voters": 4,
+    "a leader that has removed itself counts its own copy": 9,
+    "a snapshot loses the membership": 1,
+    "a late copy of a refused change takes effect": 1,
+  },
 };

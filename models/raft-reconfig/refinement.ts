@@ -7,9 +7,8 @@ import type { Message } from '../../impl/raft/message.ts';
 import { lastIndex, type Server } from '../../impl/raft/server.ts';
 import type { Change } from '../../impl/raft-reconfig/change.ts';
 import { handTo, withInstantDisk } from '../raft/instant-disk.ts';
-import { verdict } from './request-properties.ts';
+import { mayLog, votersOf } from './properties.ts';
 import { configured, replayedSetting, sectorBytes } from './scopes.ts';
-import { votersOf } from './views.ts';
 import { serversIn } from './workload.ts';
 
 /**
@@ -54,11 +53,11 @@ interface Bounds {
   readonly termMax: number;
 }
 
-/** A leader is asked for each change that it should log now. The step properties try those that must wait or fail. */
+/** A leader is asked for each change that it may log now. The step properties try those that must wait or fail. */
 function requests(server: Server, { changes, logMax }: Bounds): readonly Message[] {
   const last = lastIndex(server);
   return changes
-    .filter((change) => last < logMax && typeof verdict(server, change, last) === 'object')
+    .filter((change) => last < logMax && mayLog(server, change))
     .map((operation) => ({
       type: 'ClientRequest',
       source: 'c1',

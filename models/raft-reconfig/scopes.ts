@@ -1,5 +1,5 @@
 /** The clusters in which membership changes are checked. */
-import type { Protocol, World } from 'lockstep/model';
+import { type Protocol, setupOf, type World, withSetup } from 'lockstep/model';
 import type { NodeOptions } from '../../impl/raft/node/node-state.ts';
 import {
   nodeOptions,
@@ -31,23 +31,10 @@ export const replayedSetting: Setting = {
 
 export const sectorBytes = 512;
 
-const known = new WeakMap<Protocol, NodeOptions>();
-
-/** The protocol with its history variables. The mapping finds the options by the protocol. */
+/** The protocol with its history variables. Its setup is the options of a server. */
 export function configured(setting: Setting, adapt = (protocol: Protocol) => protocol): Protocol {
   const options = nodeOptions(setting);
-  const protocol = adapt(withHistory(raftReconfig(setting), options));
-  known.set(protocol, options);
-  return protocol;
+  return withSetup(adapt(withHistory(raftReconfig(setting), options)), options);
 }
 
-/** The term in which election timeouts have no effect. Only scopes of refine have one. */
-export function lastTermOf({ protocol }: World): number | undefined {
-  return known.get(protocol)?.termMax;
-}
-
-export function optionsOf({ protocol }: World): NodeOptions {
-  const options = known.get(protocol);
-  if (options === undefined) throw new Error('this protocol was not configured here');
-  return options;
-}
+export const optionsOf = (world: World): NodeOptions => setupOf(world);

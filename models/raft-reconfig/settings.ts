@@ -2,7 +2,6 @@
 import { defineSettings, type FastCheck, nodeNames, similarNames } from 'lockstep/model';
 import { readBack } from '../raft/workload.ts';
 import { storeWithMembers } from './object.ts';
-import { propertiesOf } from './properties.ts';
 import { configured, replayedSetting, type Setting } from './scopes.ts';
 import { workload } from './workload.ts';
 
@@ -61,7 +60,6 @@ export const settings = defineSettings({
       clock: { share: 0.4 },
       survives: servers.map((name) => [name]),
       object: storeWithMembers(voters),
-      ...propertiesOf(setting),
       constants: {
         Server: all,
         Up: all,

@@ -1,11 +1,13 @@
 /**
  * The guarantee of each level, checked on client histories. A read of several keys is one transaction, and so is a
- * write; reads of other levels are left out, since they guarantee less or something else.
+ * write; reads of other levels are left out, since they guarantee less or something else. timed.ts bounds their staleness.
  */
 import {
   type Access,
+  type Condition,
   type ConditionVerdict,
   explainWitness,
+  type FinishedRun,
   judgeTransactions,
   type LevelName,
   type RecordedOperation,
@@ -15,6 +17,7 @@ import {
   transactionalLevels,
 } from 'lockstep/model';
 import type { Level, Operation, Output } from '../../impl/read-consistency/message.ts';
+import { levels } from './workload.ts';
 
 type Recorded = readonly RecordedOperation[];
 
@@ -40,7 +43,7 @@ export function asked({ operation }: RecordedOperation): Operation {
   return operation as Operation;
 }
 
-export function readsAt(level: Level, ...others: readonly Level[]) {
+function readsAt(level: Level, ...others: readonly Level[]) {
   return (entry: RecordedOperation): boolean => {
     const operation = asked(entry);
     return operation.type === 'read' && [level, ...others].includes(operation.level);
@@ -95,3 +98,28 @@ function accessesOf(operation: Operation, values: Output['values']): readonly Ac
   const { key, value } = operation;
   return value === null ? [] : [{ type: 'write', key, value }];
 }
+
+/** A crash ends a client's session, so the client gets a new name. The history alone does not show the crash of an idle client. */
+function bySession({ world, steps }: FinishedRun): readonly RecordedOperation[] {
+  const worlds = new Map(steps.map(({ before }) => [before.time, before]));
+  return world.history.map((entry) => {
+    const crashes = worlds.get(entry.invoke)?.nodes.get(entry.process)?.crashes ?? 0;
+    return crashes === 0 ? entry : { ...entry, process: `${entry.process} after crash ${crashes}` };
+  });
+}
+
+export const eachLevel: Condition = {
+  name: 'consistent at the level of each read',
+  judge({ world, steps }) {
+    // In a simulated run without a clock, timers fire at any time, so drift is unbounded.
+    const hasClocks = world.clock !== undefined || steps.length === 0;
+    const history = bySession({ world, steps });
+    const verdicts = levels.map((level) =>
+      judgeLevel(history, level, promised[level === 'lease' && !hasClocks ? 'any' : level]),
+    );
+    return (
+      verdicts.find(({ verdict }) => verdict === 'violation') ??
+      verdicts.find(({ verdict }) => verdict === 'unknown') ?? { verdict: 'ok' }
+    );
+  },
+};

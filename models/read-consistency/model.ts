@@ -1,12 +1,13 @@
-/** The model of five consistency levels on Raft: configurations with TLC's results, scopes, and the required evidence. */
+/** The model of five consistency levels on Raft: configurations, scopes, and the required evidence. */
 import { defineModel, minoritiesOf, nodeNames, usualFaults } from 'lockstep/model';
 import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
 import { revisionOf } from '../../impl/read-consistency/store.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { clocksMapping } from './clocks-mapping.ts';
-import { eachLevel } from './condition.ts';
+import { eachLevel } from './guarantees.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -70,6 +71,11 @@ export const model = defineModel({
       file: 'MCReadClocksDebugMissed.cfg',
       expect: { violation: 'DebugBoundedIsFresh', states: 6 },
     },
+    ...brokenConfigs({
+      'MCReadIndexBrokenTooSoon.cfg': 'FreshReadInv',
+      'MCReadClocksBrokenDrift.cfg': 'LeaseFreshInv',
+      'MCReadClocksBrokenNoPromise.cfg': 'LeaseFreshInv',
+    }),
   ],
   mapping,
   mappings: [

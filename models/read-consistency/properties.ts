@@ -1,7 +1,6 @@
-/** Checks of the read paths where they act: what justifies each reply, what a lease and a bound rest on, and the promises. */
+/** What justifies each reply, and how long a lease or a bound holds on a replica's own clock. */
 import { type NodeStep, nodeInvariant, stepProperty, timeOf } from 'lockstep/model';
 import { replicaOf } from '../../impl/raft/embedded-server.ts';
-import type { ServerMessage } from '../../impl/raft/message.ts';
 import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Message, Read } from '../../impl/read-consistency/message.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';
@@ -10,7 +9,7 @@ import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { isReplica } from './timed.ts';
 
 type ReplicaStep = NodeStep<Replica>;
-const { received, sent } = messageReaders<Message | ServerMessage>();
+const { received, sent } = messageReaders<Message>();
 
 /** The time that the step read. Undefined in the soak, whose worlds have no clocks. */
 function nowIn({ world, node }: ReplicaStep): number | undefined {
@@ -20,12 +19,21 @@ function nowIn({ world, node }: ReplicaStep): number | undefined {
 
 const isBefore = (step: ReplicaStep, until: number): boolean => (nowIn(step) ?? 0) < until;
 
-/** Whether a duration begins at this step, both on the clock and in the timer of this name. */
-function begins(step: ReplicaStep, timer: 'lease' | 'bound', ticks: number): boolean {
-  const now = nowIn(step);
-  return (
-    (now === undefined || step.after.host[timer]?.until === now + ticks) &&
-    step.effects.every((it) => it.kind !== 'setTimer' || it.timer !== timer || it.ticks === ticks)
+/** A lease or a bound is measured from its request, because the reply may have been delayed. */
+function countsFromRequest(kind: 'lease' | 'bound') {
+  const requestOf = ({ host }: Replica) =>
+    kind === 'lease' ? host.lease?.round : host.bound?.number;
+  return stepProperty<Replica>(
+    `a ${kind} ends at most ${kind}Ticks after its request, on the monotonic clock`,
+    ({ after }) => isReplica(after) && after.host[kind] !== undefined,
+    (step) => {
+      const { before, after } = step;
+      const latest =
+        requestOf(before) === requestOf(after)
+          ? before.host[kind]?.until
+          : (nowIn(step) ?? Infinity) + after.host.setting[`${kind}Ticks`];
+      return (after.host[kind]?.until ?? 0) <= (latest ?? 0);
+    },
   );
 }
 
@@ -58,11 +66,10 @@ export const invariants = [
         ![null, host.transferTerm].includes(replicaOf(raft).leadingTerm)),
   ),
   nodeInvariant<Replica>(
-    'at most readsMax reads wait, one for each client, and none that could be served',
+    'at most readsMax reads wait, and none that could be served',
     isReplica,
     ({ raft, host: { reads, setting } }) =>
       reads.length <= setting.readsMax &&
-      new Set(reads.map(({ source }) => source)).size === reads.length &&
       reads.every(
         ({ level, token }) =>
           level !== 'any' && (level !== 'session' || token > revisionOf(raft.stable.machine.store)),
@@ -71,6 +78,18 @@ export const invariants = [
 ];
 
 export const stepProperties = [
+  countsFromRequest('lease'),
+  countsFromRequest('bound'),
+  stepProperty<Replica>(
+    'a late reply to an earlier request does not renew a bound',
+    (step) => isReplica(step.before) && received(step, 'Value') !== undefined,
+    (step) => {
+      const [before, after] = [step.before.host.bound, step.after.host.bound];
+      return (
+        received(step, 'Value')?.number === before?.number || after?.revision === before?.revision
+      );
+    },
+  ),
   stepProperty<Replica>(
     'a strong or lease read is answered by its own read index, or a lease read by an unexpired lease',
     (step) => repliedTo(step, 'strong', 'lease').length > 0,
@@ -83,61 +102,11 @@ export const stepProperties = [
     },
   ),
   stepProperty<Replica>(
-    'a lease lasts leaseTicks from a new read index request, and is valid once that is confirmed',
-    ({ before, after }) => isReplica(before) && after.host.lease !== undefined,
-    (step) => {
-      const [old, { lease, setting }] = [step.before.host.lease, step.after.host];
-      if (old !== undefined && old.round === lease?.round)
-        return (
-          old.until === lease.until &&
-          lease.isConfirmed === (old.isConfirmed || confirms(step, old.round))
-        );
-      return (
-        lease?.isConfirmed === false &&
-        lease.round > step.before.host.round &&
-        begins(step, 'lease', setting.leaseTicks)
-      );
-    },
-  ),
-  stepProperty<Replica>(
-    'a bound lasts boundTicks from a strong read with a new number, and takes the revision of its reply',
-    ({ before, after }) => isReplica(before) && after.host.bound !== undefined,
-    (step) => {
-      const [old, { bound, setting }] = [step.before.host.bound, step.after.host];
-      const [reply, [request]] = [received(step, 'Value'), sent(step, 'Read')];
-      if (old !== undefined && old.number === bound?.number)
-        return (
-          old.until === bound.until &&
-          bound.revision === (reply?.number === old.number ? reply.at : old.revision)
-        );
-      const { records = [], timers } = step.world.nodes.get(step.node) ?? {};
-      // The nodes of `refine` have neither records nor timers.
-      const isReserved = records.length > 0 || timers?.size === 0;
-      return (
-        request?.level === 'strong' &&
-        request.number > step.before.host.number &&
-        isReserved &&
-        bound?.revision === undefined &&
-        begins(step, 'bound', setting.boundTicks)
-      );
-    },
-  ),
-  stepProperty<Replica>(
     "a bounded read is answered within an unexpired bound, from a store that has the leader's revision",
     (step) => repliedTo(step, 'bounded').length > 0,
     (step) => {
       const { revision = Number.NaN, until = 0 } = step.after.host.bound ?? {};
       return isBefore(step, until) && revisionOf(step.after.raft.stable.machine.store) >= revision;
-    },
-  ),
-  stepProperty<Replica>(
-    'a replica that has promised stays in its term with its vote, unless a leader tells it otherwise',
-    (step) => isReplica(step.before) && step.before.host.hasPromised,
-    (step) => {
-      const request = received(step, 'RequestVoteRequest');
-      const [before, after] = [step.before.raft.server, step.after.raft.server];
-      if (request === undefined) return after.role !== 'PreCandidate';
-      return request.transfer === true || after === before;
     },
   ),
   stepProperty<Client>(

@@ -8,4 +8,22 @@ export const recorded = {
     "MCReadClocksLease.cfg": [46716, 329245, 17],
     "MCReadClocksBound.cfg": [688, 5637, 13],
   },
+  costs: {
+    "messagesPerOperation": 13.9,
+    "messagesPerOperationWithFault": 11.9,
+    "bytesPerOperation": 1750,
+    "bytesPerOperationWithFault": 1400,
+    "messagesPerTickInOutage": 0.206,
+    "messagesPerTickAtRest": 1.6,
+  },
+  mutants: {
+    "the leader answers a strong read alone": 1,
+    "a lease counts from its confirmation, and not from its request": 26,
+    "a lease is measured on the wall clock": 26,
+    "a restart forgets a promise": 1,
+    "a replica applies entries that are not committed": 1,
+    "a replica answers a client that has seen more": "refine",
+    "the session token is replaced, and not merged": "refine",
+    "a bound does not end with time": 8,
+  },
 };

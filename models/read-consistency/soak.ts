@@ -28,17 +28,6 @@ const failoverTicks = ({ leaseTicks }: Setting): number =>
 const serviceTicks = (setting: Setting): number =>
   failoverTicks(setting) + setting.replicas * retryTicks + thinkTicks + callTicks;
 
-/** A write and its commit each go to every follower and are acknowledged, and so is a heartbeat in each interval of a call. */
-const messagesMax = ({ replicas }: Setting): number =>
-  4 + (replicas - 1) * (4 + (2 * (thinkTicks + callTicks)) / heartbeatTicks / clients.length);
-
-/** During a failover a call may go to every replica in turn and be redirected, and an election takes four messages for each follower. */
-const messagesWithFault = (setting: Setting): number =>
-  messagesMax(setting) + 2 * setting.replicas + 4 * (setting.replicas - 1);
-
-/** An AppendEntries with one write. Every other message is smaller, and a batch takes the place of several messages. */
-const messageBytes = 220;
-
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record({
@@ -78,12 +67,6 @@ export const soak = defineSoak({
     // A read that a replica has no room for, or that waits for a lost bound, is retried elsewhere.
     starvationTicks: 2 * retryTicks + thinkTicks + callTicks,
     errorRate: 0,
-    messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperation: (setting) => messagesMax(setting) * messageBytes,
-    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes,
-    // The measurement may include one more heartbeat.
-    messagesPerTickAtRest: ({ replicas }) => (1.2 * 2 * (replicas - 1)) / heartbeatTicks,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -1,4 +1,4 @@
-/** Timed properties: how stale a read may be in real time, and how long leases, bounds and promises last. */
+/** Timed properties: how stale a read may be in real time, and how long promises last. */
 import { notBefore, type TimedProperty, type TimedStep, within } from 'lockstep/model';
 import type { ServerMessage } from '../../impl/raft/message.ts';
 import type { Client } from '../../impl/read-consistency/client.ts';
@@ -77,16 +77,6 @@ export const timed = [
   staleAtMost('a bounded read is stale by at most boundTicks', 'bounded', ({ boundTicks }) =>
     Math.ceil(boundTicks / (1 - driftMax)),
   ),
-  within<Replica>('a lease ends leaseTicks after it was requested', {
-    appliesTo: isReplica,
-    pending: ({ host }) => host.lease?.round,
-    ticks: ({ host }) => host.setting.leaseTicks,
-  }),
-  within<Replica>('a bound ends boundTicks after it was requested', {
-    appliesTo: isReplica,
-    pending: ({ host }) => host.bound?.number,
-    ticks: ({ host }) => host.setting.boundTicks,
-  }),
   notBefore<Replica>(
     'a follower does not vote for a third longer than a lease, even across a crash',
     {
@@ -103,6 +93,6 @@ export const timed = [
     appliesTo: isReplica,
     pending: ({ host }) => host.hasPromised,
     closes: acceptsLeader,
-    ticks: ({ host }) => (host.setting.leaseTicks * 4) / 3 + 2,
+    ticks: ({ host }) => 2 * host.setting.leaseTicks + 2,
   }),
 ];

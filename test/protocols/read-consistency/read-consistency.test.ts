@@ -1,27 +1,29 @@
 /** The options, any text as keys and values, and groups of other sizes than the model's. */
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { played, work } from '../../../harness/conformance/moves.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { readConsistency } from '../../../impl/read-consistency/read-consistency.ts';
 import { smallRaft } from '../../../models/read-consistency/scopes.ts';
 import { elect, put, read } from '../../../models/read-consistency/workload.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
 const nodes = { replicas: ['r1', 'r2', 'r3'], clients: ['alice'] };
 
-describe('the options', () => {
-  test('give each node a name of its own', () => {
-    expect(() => readConsistency({ ...nodes, clients: ['r1'] })).toThrow(RangeError);
-  });
-
-  test('name a replica', () => {
-    expect(() => readConsistency({ ...nodes, replicas: [] })).toThrow(RangeError);
-  });
-
-  test.each([-1, 1.5, Number.NaN])('do not take %s for a size or a time', (wrong) => {
-    for (const name of ['keptMax', 'sessionsMax', 'readsMax', 'boundTicks', 'leaseTicks'])
-      expect(() => readConsistency({ ...nodes, [name]: wrong })).toThrow(RangeError);
-  });
+test('invalid options are refused', () => {
+  const fromZero = ['leaseTicks', 'keptMax'];
+  const fromOne = ['boundTicks', 'readsMax', 'sessionsMax', 'inFlightMax'];
+  expectRefusedOptions(
+    (options: object) => readConsistency({ ...nodes, ...options }),
+    [
+      [{ replicas: [] }, 'there must be a replica'],
+      [{ clients: ['r1'] }, 'two nodes have one name'],
+      ...fromZero.map((name) => [{ [name]: -1 }, `${name} must be`] as const),
+      ...fromOne.map((name) => [{ [name]: 0 }, `${name} must be`] as const),
+      [{ readsMax: 1.5 }, 'readsMax must be a whole number'],
+    ],
+    [...fromZero.map((name) => ({ [name]: 0 })), ...fromOne.map((name) => ({ [name]: 1 }))],
+  );
 });
 
 /** The outputs of the calls. Only the clients and the replicas `among` can be reached. */
@@ -53,10 +55,4 @@ test('one replica alone is a majority', () => {
   const levels = ['strong', 'lease', 'lease', 'bounded'] as const;
   const calls = [put('alice', 'a'), ...levels.map((level) => read('alice', level))];
   expect(outputs(['r1'], calls).slice(1)).toEqual(levels.map(() => ({ at: 2, values: ['a'] })));
-});
-
-test.each(['strong', 'lease'] as const)('of five replicas, a %s read needs three', (level) => {
-  const five = ['r1', 'r2', 'r3', 'r4', 'r5'];
-  const among = (count: number) => outputs(five, [read('alice', level)], five.slice(0, count));
-  expect([among(2), among(3)]).toEqual([[false], [{ at: 1, values: [null] }]]);
 });

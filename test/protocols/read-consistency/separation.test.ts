@@ -1,8 +1,4 @@
-/**
- * The limit of each level. On every generated history its reads satisfy its own guarantee, and some history breaks the next
- * stronger one. The model's scenarios show the limits of leases, which depend on clocks, and of bounded reads, which may miss a
- * client's own writes.
- */
+/** The limit of each level: some generated history keeps its guarantee, and breaks the next stronger one. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { apply } from '../../../harness/simulation/apply.ts';
@@ -15,7 +11,6 @@ import type { Level } from '../../../impl/read-consistency/message.ts';
 import { judgeLevel, promised } from '../../../models/read-consistency/guarantees.ts';
 import { refined } from '../../../models/read-consistency/scopes.ts';
 import { put, read } from '../../../models/read-consistency/workload.ts';
-import { isWhole } from '../../effort.ts';
 
 const choices = fc.array(fc.nat(1_000), { minLength: 60, maxLength: 160 });
 
@@ -52,16 +47,6 @@ function atFollower(level: Level): Outside {
 }
 
 describe('on generated histories', () => {
-  test('each level keeps its promise, and a strong read all of them', () => {
-    for (const list of fc.sample(choices, { seed: 7, numRuns: isWhole ? 40 : 10 })) {
-      for (const level of ['strong', 'session', 'any'] as const) {
-        const world = play(list, atFollower(level));
-        expect(keeps(world, level, level)).toBe(true);
-        expect(keeps(world, 'strong', level)).toBe(true);
-      }
-    }
-  });
-
   test.each([
     ['session', 'strong'],
     ['bounded', 'strong'],

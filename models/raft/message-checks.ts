@@ -2,5 +2,9 @@
 const why = 'any response of a peer lets the leader send its next probe';
 
 export const messageChecks = {
-  waivedDuplicates: { InstallSnapshotResponse: why },
+  waivedDuplicates: {
+    AppendEntriesResponse: why,
+    SnapshotChunkResponse: why,
+    InstallSnapshotResponse: why,
+  },
 };

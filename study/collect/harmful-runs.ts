@@ -4,12 +4,13 @@ import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
 import { mayHappen, type Run, startRun } from '../../harness/conformance/replay/run.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
+import { show } from '../../harness/tla/values/print.ts';
 import { type Bug, type Script, shownStepsMax } from '../player/data.ts';
-import { keySteps } from '../player/frames.ts';
+import { keySteps, stateOf } from '../player/frames.ts';
+import { historyOf } from '../player/history.ts';
 import {
   type Bound,
   clientChecks,
-  counterpartOf,
   eventsOf,
   harmsIn,
   invariantsIn,
@@ -19,7 +20,6 @@ import {
   similarEvent,
 } from '../player/observe.ts';
 import { boundFor } from '../player/player.ts';
-import { wrongAnswer } from '../player/wrong-answer.ts';
 import { continuations, failingHistory, scenarioScript } from './failing-runs.ts';
 
 export interface Versions {
@@ -88,14 +88,23 @@ function shortRun(
   const earliest = harms.filter(({ kind }) => kind === 'invariant').slice(-1);
   for (const harm of new Set([...harms.slice(0, 1), ...earliest])) {
     if (harm.found.kind === 'settled') return isShown(pair, script) ? script : undefined;
-    const attempt = attemptFor(pair, harm);
+    const attempt = attemptFor(pair[0], harm);
     const steps = untilHarm(run.steps.slice(0, harm.index + 1), attempt);
     if (script.comparesAnswers && isShown(pair, scriptOf(steps))) return scriptOf(steps);
+    // In another run than the author's, a different answer may be a right one.
+    if (harm.found.kind === 'scenario') return undefined;
     const short = scriptOf(untilHarm(causesOf(steps, attempt), attempt));
     if (isShown(pair, short)) return short;
   }
   return undefined;
 }
+
+/** What a frame shows of the end of a run. */
+const looks: readonly ((bound: Bound, run: Run) => unknown)[] = [
+  ({ model }, { world }) => historyOf(world, model.lesson).map(({ outcome }) => outcome),
+  ({ session }, { world }) => stateOf(session, world)?.map((each) => show(each)),
+  ({ model }, { world }) => model.lesson?.picture?.(world),
+];
 
 function isShown(pair: Pair, script: Script): boolean {
   const observed = observeBeside(...pair, script);
@@ -103,6 +112,10 @@ function isShown(pair: Pair, script: Script): boolean {
   return (
     keySteps(observed).length <= shownStepsMax &&
     harmsIn(findings)[0]?.index === run.steps.length - 1 &&
+    looks.some(
+      (look) =>
+        JSON.stringify(look(pair[0], run)) !== JSON.stringify(look(pair[1], counterpart.run)),
+    ) &&
     observe(pair[1], { events: eventsOf(counterpart.run) }).findings.length === 0
   );
 }
@@ -112,14 +125,12 @@ type Steps = readonly Applied[];
 /** Plays the events of `rest` after `prefix`. Returns the steps that happen, if they end in the harm. */
 type Attempt = (prefix: Steps, rest: Steps) => Steps | undefined;
 
-function attemptFor([faulty, correct]: Pair, { kind, found }: Located): Attempt {
+function attemptFor(faulty: Bound, { kind, found }: Located): Attempt {
   const checks = clientChecks(faulty.model);
-  const atEnd = (bound: Bound, run: Run) =>
-    kind === 'clients' ? [run] : invariantsIn(bound, run, run.steps.length - 1);
+  const atEnd = (run: Run) =>
+    kind === 'clients' ? [run] : invariantsIn(faulty, run, run.steps.length - 1);
   const isHarmed = (run: Run): boolean =>
-    found.kind === 'scenario'
-      ? wrongAnswer(run, counterpartOf(correct, run).run, faulty.model)?.found.class === found.class
-      : atEnd(faulty, run).some((each) => each.found?.class === found.class);
+    atEnd(run).some((each) => each.found?.class === found.class);
   return (prefix, rest) => {
     const open = startRun(faulty.session, checks, prefix);
     for (const { event, before } of rest) {

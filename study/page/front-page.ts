@@ -40,7 +40,7 @@ export function frontPage(
       : markup`<section class="part wide"><h2>${title}</h2><div>${views}</div></section>`;
   });
   const tile = ({ name, title }: Pick<Entry, 'name' | 'title'>, text = '') =>
-    markup`<li><a href="${name}.html"><b>${title}</b>${text}</a></li>`;
+    markup`<li><a href="${name}.html"><b>${title.replace(/:.*/, '')}</b>${text}</a></li>`;
   const main = markup`<div class="hero prose wide"><h1>Distributed systems, one step at a time</h1>
 <p class="lead">Real code runs on these pages, checked at every step against its TLA+ specification. Crash a node, lose a message or edit a line, and see what clients lose.</p>${figure}
 <p class="ways">${first && markup`<a class="button primary" href="${first.name}.html">Begin with ${inSentence(first.title)}</a>`}${guides.map(

@@ -118,8 +118,9 @@ export function framesOf(
         ? {
             picture: correctAt(stop),
             clients: historyOf(correct, model.lesson),
-            differences: changesIn(change(correct), variables).flatMap(({ category, spec }) =>
-              category === 'network' ? [] : spec,
+            differences: changesIn(change(correct), variables).flatMap(
+              ({ category, spec }, _, all) =>
+                category === 'network' && all.length > 1 ? [] : spec,
             ),
           }
         : undefined,

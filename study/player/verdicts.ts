@@ -56,7 +56,9 @@ function wordsOf(found: Finding, { lesson }: Play['model']): Words {
     case 'scenario':
       return [`${found.message}.`];
     case 'condition': {
-      const why = readable(found.words);
+      // Some checkers begin with the names and definitions of the guarantee and the anomaly.
+      const text = readable(found.words);
+      const why = text?.startsWith(`${found.broken}:`) ? text.split(': ').at(-1) : text;
       return [`The guarantee “${found.broken}” is broken${why ? `: ${why}` : ''}.`];
     }
     case 'settled': {

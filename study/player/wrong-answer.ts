@@ -14,7 +14,7 @@ const charactersMax = 48;
 export function wrongAnswer(
   faulty: Run,
   correct: Run,
-  { lesson }: Model,
+  { lesson, object }: Model,
 ): { readonly index: number; readonly found: Finding } | undefined {
   const isWaiting = correct.world.history.some(({ outcome }) => outcome === undefined);
   const { world } = isWaiting ? settle(correct.world, { eventsMax }) : correct;
@@ -22,6 +22,8 @@ export function wrongAnswer(
   for (const [call, { client, operation, outcome }] of historyOf(faulty.world, lesson).entries()) {
     const right = expected[call];
     if (right?.client !== client || right.operation !== operation) return undefined;
+    // The model's object has accepted this result.
+    if (object && faulty.world.history[call]?.outcome?.type === 'ok') continue;
     const isReadable = (text: string): boolean => text !== '' && text.length <= charactersMax;
     if (outcome === right.outcome || ![outcome, right.outcome].every(isReadable)) continue;
     const message = `${client} gets “${outcome}”, where the correct code answers “${right.outcome}”`;

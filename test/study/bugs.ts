@@ -28,7 +28,11 @@ export function testBugs(site: Site, name: string, page: () => Page): void {
       );
       const verdicts = '#stage .verdict:is([data-kind=invariant], [data-kind=clients])';
       expect(await textsOf(page(), verdicts), link).toContain(harms[index]);
-      expect(await page().$('#stage .beside'), link).not.toBeNull();
+      const sides = await page().$$eval(
+        '#stage :is(.beside .widgets, .differences, .instead)',
+        (all) => all.map(({ innerHTML }) => innerHTML.replace(/ ?\b(lit|conflict)\b/g, '')),
+      );
+      expect(new Set(sides).size, link).toBeGreaterThan(1);
       expect(await blemishesOf(page()), link).toEqual([]);
       await follow(page(), `${link}&task=fixed&step=9999`);
       expect(await textsOf(page(), '#stage .broken, .banner.lost'), link).toEqual([]);

@@ -27,7 +27,7 @@ import { type Bound, eventsOf } from '../player/observe.ts';
 
 /** The histories that are tried for a mutant without a hint. */
 const unhintedMax = 20;
-const continuationsMax = 3;
+const continuationsMax = 4;
 /** A continuation chooses this many events, and then settles for as many. */
 const continuedMax = 50;
 

@@ -31,7 +31,7 @@ export interface Versions {
 
 export type Runs = Pick<Bug, 'script' | 'shortRun' | 'harm'>;
 
-/** A run that needs more events than this, hidden ones included, will not become short enough. The searches give up there. */
+/** A run that needs more events than this, hidden ones included, will not become short enough. Shrinking gives up there. */
 const causesMax = 60;
 
 type Pair = readonly [faulty: Bound, correct: Bound];
@@ -65,7 +65,7 @@ export function searched(mutant: Mutant, versions: Versions, known: Runs): Runs 
   const first =
     failingHistory(versions.faulty, mutant.shownBy, versions.spec) ??
     (known.script && known.harm === undefined ? { events: known.script.events } : undefined);
-  if (first === undefined || first.events.length > 2 * causesMax) return {};
+  if (first === undefined) return {};
   const pair = pairOf(versions, first);
   for (const script of continuations(pair[0], first)) {
     const { run, findings } = observe(pair[0], script);

@@ -29,6 +29,8 @@ export interface CheckResult {
 
 const limits = { statesMax: 3_000_000, secondsMax: 300 };
 const historiesMax = 40;
+/** A repair is judged mainly by the run of its bug. */
+const repairHistoriesMax = 8;
 /** A recording has the last stops of a long run. */
 const stopsMax = 120;
 
@@ -45,7 +47,7 @@ export async function runChecks(
       ? []
       : ([
           ['Scenarios', () => playScenarios(player, code)],
-          ['Random histories', () => playHistories(player, code.change)],
+          ['Random histories', () => playHistories(player, code)],
         ] as const)),
   ];
   for (const [subject, run] of checks) {
@@ -99,10 +101,13 @@ async function playScenarios(player: Player, { change, first }: NonNullable<Chec
   return { verdict: 'ok', words: `No violation in ${scripts.length} runs.` } as const;
 }
 
-async function playHistories(player: Player, change: CodeChange | undefined): Promise<Outcome> {
+async function playHistories(
+  player: Player,
+  { change, first }: NonNullable<CheckPlan['code']>,
+): Promise<Outcome> {
   const model = await player.model(change);
   const { failure, histories } = replay(model, player.spec(model.replay.config), {
-    histories: Math.min(historiesMax, model.replay.histories),
+    histories: Math.min(first ? repairHistoriesMax : historiesMax, model.replay.histories),
     buildsReport: false,
     shrinkTriesMax: 200,
   });

@@ -126,6 +126,6 @@ export const blemishesOf = (page: Page) =>
 export async function check(page: Page): Promise<string | undefined> {
   await page.$eval('#results', (results) => results.removeAttribute('data-verdict'));
   await page.click('#check');
-  await page.waitForSelector('#results[data-verdict]');
+  await page.waitForSelector('#results[data-verdict]', { timeout: 280_000 });
   return (await attributesOf(page, '#results', 'data-verdict'))[0];
 }

@@ -20,6 +20,8 @@ const shownBugs = once(async (): Promise<readonly PlayedBug[]> => {
   return shown;
 });
 
+const exercises = once(async () => exercisesOf(await shownBugs()));
+
 export async function showBugs(): Promise<void> {
   fill(one('#view-bugs'), bugsView(await protocolBugs(), await shownBugs()));
 }
@@ -27,7 +29,7 @@ export async function showBugs(): Promise<void> {
 /** Shows the exercise of this kind, or else the first unsolved one. */
 export async function showExercise(kind: string | undefined): Promise<void> {
   const [view, solved] = [one('#view-exercises'), solvedExercises()];
-  const all = exercisesOf(await shownBugs());
+  const all = await exercises();
   const current =
     all.find((each) => each.kind === kind) ?? all.find(({ id }) => !solved.has(id)) ?? all[0];
   fill(view, exercisesView(all, current, solved));

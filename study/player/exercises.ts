@@ -30,18 +30,23 @@ export interface Exercise extends PlayedBug {
 }
 
 export function exercisesOf(bugs: readonly PlayedBug[]): readonly Exercise[] {
-  const unused = new Set(bugs);
-  const take = (kind: Exercise['kind'], fits: (each: PlayedBug) => unknown): Exercise | [] => {
-    const found = [...unused].find(fits);
-    if (found === undefined) return [];
-    unused.delete(found);
-    return { ...found, kind, id: `${kind}-${found.bug.slug}` };
-  };
-  return [
-    take('predict', ({ bug, play }) => bug.shortRun && choicesOf(play).length > 0),
-    take('break', ({ bug, play }) => bug.shortRun && puzzleOf(play)),
-    take('repair', ({ bug }) => bug.code?.functions.length === 1),
-  ].flat();
+  const all = (kind: Exercise['kind'], fits: (each: PlayedBug) => unknown): readonly Exercise[] =>
+    bugs.filter(fits).map((each) => ({ ...each, kind, id: `${kind}-${each.bug.slug}` }));
+  return mostOf([
+    all('predict', ({ bug, play }) => bug.shortRun && choicesOf(play).length > 0),
+    all('break', ({ bug, play }) => bug.shortRun && puzzleOf(play)),
+    all('repair', ({ bug }) => bug.code?.functions.length === 1),
+  ]);
+}
+
+/** One exercise from as many of the lists as possible, each with another bug. */
+function mostOf([first, ...rest]: readonly (readonly Exercise[])[]): readonly Exercise[] {
+  if (first === undefined) return [];
+  const ways = first.map((chosen) => [
+    chosen,
+    ...mostOf(rest.map((list) => list.filter(({ bug }) => bug !== chosen.bug))),
+  ]);
+  return [...ways, mostOf(rest)].reduce((best, way) => (way.length > best.length ? way : best));
 }
 
 /** One property that the run violates, among up to two that it does not. Empty if either kind is missing. */

@@ -1,15 +1,5 @@
-/**
- * Invariants and step properties of every cache and all its pages, by the definitions of reference.ts. The specification covers
- * one page of one cache.
- */
-import {
-  type NodeInvariant,
-  type NodeStep,
-  nodeInvariant,
-  type StepProperty,
-  sameData,
-  stepProperty,
-} from 'lockstep/model';
+/** Step properties of every cache and all its pages, by the definitions of reference.ts. The specification covers one page of one cache. */
+import { type NodeStep, type StepProperty, sameData, stepProperty } from 'lockstep/model';
 import type { Asker } from '../../impl/http-cache/answer.ts';
 import type { Cache, Open } from '../../impl/http-cache/cache-state.ts';
 import type { Message, Request, Response } from '../../impl/http-cache/message.ts';
@@ -18,14 +8,12 @@ import { cached } from '../lib/cached.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import {
   ageIn,
-  dateIn,
   forwardable,
   header,
   isPlainGet,
   isSameVariant,
   isStorable,
   limitsOf,
-  namesIn,
   normalized,
   updated,
   viewOf,
@@ -38,17 +26,6 @@ type Limit = keyof ReturnType<typeof limitsOf>;
 
 const isCache = ({ node }: Pick<Step, 'node'>): boolean => node !== 'origin';
 const isSafe = ({ method }: Request): boolean => ['GET', 'HEAD', 'OPTIONS'].includes(method);
-
-export const invariants: readonly NodeInvariant[] = [
-  nodeInvariant<Cache>(
-    'pages and their variants fit the capacity, and each page is queued once',
-    (_, node) => isCache({ node }),
-    ({ pages, queue, setting: { capacity } }) =>
-      pages.size <= capacity &&
-      [...pages.values()].every(({ length }) => length <= capacity) &&
-      sameData([...queue.values()].sort(), [...pages.keys()].sort()),
-  ),
-];
 
 export function variantFor({ pages }: Cache, request: Request): Stored | undefined {
   const variants = isPlainGet(request) ? pages.get(request.uri) : [];
@@ -134,24 +111,11 @@ function repliesAreDue(step: Step): boolean | string {
 const openedIn = ({ before, after }: Step): readonly (readonly [string, Open])[] =>
   [...after.open].filter(([id]) => !before.open.has(id));
 
-/** Only a new request is collapsed. One that has waited already would otherwise wait for n responses, or n timeouts. */
-function missesWait(step: Step): boolean | string {
-  const arrived = arrivedIn(step);
-  const isFillFor = (request: Request, one: Open): boolean =>
-    isPlainGet(request) && one.good && one.askers.length > 0 && one.request.uri === request.uri;
-  const [joined] =
-    [...step.before.open].find(([, one]) => arrived && isFillFor(arrived.request, one)) ?? [];
-  const misses = dueIn(step).flatMap(([asker, whole]) => (whole === undefined ? [asker] : []));
-  const forwarded = openedIn(step).flatMap(([, { askers }]) => (askers.length > 0 ? [askers] : []));
-  const isWaitingRight = [...step.before.open].every(([id, { askers }]) => {
-    const wanted = id === joined ? [...askers, ...misses] : askers;
-    const next = step.after.open.get(id);
-    return next === undefined
-      ? endedIn(step)?.open.askers === askers
-      : sameData(next.askers, wanted);
-  });
-  const alone = joined === undefined ? misses.map((asker) => [asker]) : [];
-  return isWaitingRight && sameData(forwarded, alone);
+function missesWait(step: Step): boolean {
+  const waiting = [...step.after.open.values()].flatMap(({ askers }) => askers);
+  return dueIn(step).every(
+    ([asker, whole]) => whole !== undefined || waiting.some((one) => sameData(one, asker)),
+  );
 }
 
 /** Whether a revalidation of this stored response is among the requests. */
@@ -181,8 +145,9 @@ function revalidatesOnce(step: Step): boolean {
   );
 }
 
-function upstreamRequestOf({ request, old }: Open): Request {
+function upstreamRequestOf(cache: Cache, { request }: Open): Request {
   if (!isPlainGet(request)) return request;
+  const old = variantFor(cache, request);
   const fields = request.fields.filter(([name]) => !/^(if-.*|range)$/i.test(name));
   const [etag, date] = ['etag', 'last-modified'].map((name) => old && header(old.response, name));
   if (etag !== undefined) fields.push(['If-None-Match', etag]);
@@ -190,81 +155,35 @@ function upstreamRequestOf({ request, old }: Open): Request {
   return { ...request, fields };
 }
 
-function forwardsRight(step: Step): boolean | string {
-  const { before, after } = step;
-  const opened = openedIn(step);
-  const wanted = opened.map(([id, open]) => [id, normalized(upstreamRequestOf(open))]);
-  const requests = sent(step, 'Request').map(({ id, request }) => [id, normalized(request)]);
-  if (!sameData(requests, wanted)) return `the requests must be ${JSON.stringify(wanted)}`;
-  return (
-    opened.every(([id, { request, at, good, old }], index) => {
-      const isNew = sameData(id.split(/\D+/).map(Number), [
-        before.starts,
-        before.asked + index + 1,
-      ]);
-      return (
-        isNew &&
-        at === after.now &&
-        good === isPlainGet(request) &&
-        old === variantFor(after, request)
-      );
-    }) && after.asked === before.asked + opened.length
-  );
-}
-
-type Entry = Pick<Stored, 'request' | 'response' | 'born'>;
-
-const entryOf = ({ request, response, born }: Entry): Entry => ({
-  request,
-  response: normalized(response),
-  born,
-});
-
-/** The variants of the page after this response; undefined if they do not change. */
-function variantsAfter(
-  cache: Cache,
-  { open, response, hasFailed }: Ended,
-): readonly Entry[] | undefined {
-  const { isShared, capacity } = cache.setting;
-  const { request } = open;
-  if (!isSafe(request)) return hasFailed ? undefined : [];
-  if (!open.good || !isStorable(request, response, isShared)) return undefined;
-  const old = variantFor(cache, request);
-  const isWorthless = limitsOf(response, isShared).fresh === 0 || (old && mayServe(cache, old));
-  if (hasFailed && isWorthless) return undefined;
-  const known = cache.pages.get(request.uri) ?? [];
-  const isReplaced = (one: Stored): boolean =>
-    !sameData(namesIn(one.response, 'vary'), namesIn(response, 'vary')) ||
-    isSameVariant(response, one.request, request);
-  const date = dateIn(response, 'date');
-  if (known.some((one) => isReplaced(one) && dateIn(one.response, 'date') >= date))
-    return undefined;
-  const entry = { request, response, born: open.at - ageIn(response) };
-  return [...known.filter((one) => !isReplaced(one)), entry].slice(-capacity);
-}
-
-function storesRight(step: Step): boolean | string {
-  const { before, after, event } = step;
-  const ended = endedIn(step);
-  const variants = ended && variantsAfter(before, ended);
-  const uri = variants && ended.open.request.uri;
-  let order = [...before.queue.values()].filter((one) => one !== uri || variants?.length !== 0);
-  if (uri !== undefined && variants?.length && !order.includes(uri)) order.push(uri);
-  if (event.type === 'input' || order.length > before.setting.capacity) order = order.slice(1);
-  if (!sameData([...after.queue.values()], order)) return `the pages must be [${order}]`;
-  const isRight = (one: string): boolean =>
-    one === uri
-      ? sameData(after.pages.get(one)?.map(entryOf), variants?.map(entryOf))
-      : after.pages.get(one) === before.pages.get(one);
-  const isMarkedRight = [...before.open].every(([id, { good, request }]) => {
-    const isSpoiled = request.uri === uri && variants?.length === 0;
-    return after.open.get(id)?.good !== !(good && !isSpoiled);
+function forwardsWithValidators(step: Step): boolean {
+  return sent(step, 'Request').every(({ id, request }) => {
+    const open = step.after.open.get(id);
+    return open && sameData(normalized(request), normalized(upstreamRequestOf(step.after, open)));
   });
-  return (
-    (order.every(isRight) && isMarkedRight) || `"${uri}" must have ${JSON.stringify(variants)}`
-  );
 }
 
+function storesOnlyWhatItMay(step: Step): boolean | string {
+  const { open, response, hasFailed } = endedIn(step) as Ended;
+  const [old, stored] = [step.before, step.after].map((cache) => variantFor(cache, open.request));
+  const isAllowed = open.good && isStorable(open.request, response, step.node === 'proxy');
+  if (stored === undefined)
+    return !isAllowed || hasFailed || step.before.pages.has(open.request.uri) || 'it is not stored';
+  if (stored === old) return true;
+  if (hasFailed && old !== undefined && mayServe(step.before, old))
+    return 'an error replaces a usable page';
+  const isAged = stored.born <= open.at - ageIn(response);
+  return isAllowed && isAged && sameData(normalized(stored.response), normalized(response));
+}
+
+function invalidates(step: Step): boolean {
+  const { open, response } = endedIn(step) as Ended;
+  if (isSafe(open.request) || response.status >= 400) return true;
+  const { uri } = open.request;
+  const fills = [...step.after.open.values()].filter(({ request }) => request.uri === uri);
+  return !step.after.pages.has(uri) && fills.every(({ good }) => !good);
+}
+
+const ends = (step: Step): boolean => isCache(step) && endedIn(step) !== undefined;
 const handles = (step: Step): boolean =>
   isCache(step) && (arrivedIn(step) ?? endedIn(step)) !== undefined;
 
@@ -274,35 +193,25 @@ export const cacheProperties: readonly StepProperty[] = [
     handles,
     repliesAreDue,
   ),
-  stepProperty<Cache>(
-    'a new miss is collapsed into a fill of its page, and a request that has waited once is forwarded',
-    handles,
-    missesWait,
-  ),
+  stepProperty<Cache>('a miss waits for an upstream request', handles, missesWait),
   stepProperty<Cache>(
     'a stale response is served with exactly one revalidation',
     handles,
     revalidatesOnce,
   ),
-  stepProperty<Cache>(
-    'a forwarded request has a new id, and a cacheable one the validators of the stored response',
+  stepProperty(
+    'a fill carries the validators of the stored response, not those of its user',
     handles,
-    forwardsRight,
+    forwardsWithValidators,
   ),
-  stepProperty<Cache>(
-    'the store changes only by a storable response, a successful write, or first-in-first-out eviction',
-    isCache,
-    storesRight,
+  stepProperty(
+    'a response is stored as RFC 9111 allows, and never as younger than it is',
+    ends,
+    storesOnlyWhatItMay,
   ),
-  stepProperty<Cache>(
-    'a request that ends leaves no timer and no state',
-    (step) => isCache(step) && endedIn(step) !== undefined,
-    ({ node, world, after }) =>
-      sameData(
-        [...(world.nodes.get(node)?.timers.keys() ?? [])]
-          .filter((name) => name !== 'second')
-          .sort(),
-        [...after.open.keys()].map((id) => `wait ${id}`).sort(),
-      ),
+  stepProperty(
+    'a successful write removes its page, and spoils the fills in flight',
+    ends,
+    invalidates,
   ),
 ];

@@ -1,26 +1,21 @@
 /** HTTP caching: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type LinkAssumption, type Protocol } from 'lockstep/model';
-import { httpCache } from '../../impl/http-cache/http-cache.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { withoutTimers } from '../lib/rewritten-effects.ts';
-import { invariants } from './cache-properties.ts';
+import { build, checks } from './checks.ts';
 import { collapsingMapping } from './collapsing-mapping.ts';
 import { boundedStaleness } from './condition.ts';
 import { conditionalMapping } from './conditional-mapping.ts';
-import { stepPropertiesOf } from './configured.ts';
 import { fieldsMapping } from './fields-mapping.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { originScenarios } from './origin-scenarios.ts';
 import { sharedBrowser } from './projection.ts';
-import { proxyScenarios } from './proxy-scenarios.ts';
 import { recorded } from './recorded.ts';
-import { ruleScenarios } from './rule-scenarios.ts';
 import { scenarios } from './scenarios.ts';
 import { chain, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { defaultTimeoutTicks, timedOf } from './timed.ts';
 import { anything, each, get, getTogether, load, put, settled, withEviction } from './workload.ts';
 
 /** Each request has its own connection: it may fail, and requests overtake each other, but none is duplicated. */
@@ -36,7 +31,7 @@ const refined = {
 /** A proxy whose clock stands still. The specification has no browsers, so they have no timers. */
 function behindProxy(clients: readonly string[], originSeconds = 0): Protocol {
   return withoutTimers(
-    httpCache({ ...chain, clients, secondsMax: { origin: originSeconds, caches: 0 } }),
+    build({ ...chain, clients, secondsMax: { origin: originSeconds, caches: 0 } }),
     (kind, node) =>
       node === 'origin' ? originSeconds === 0 : node !== 'proxy' || kind === 'second',
   );
@@ -68,6 +63,18 @@ export const model = defineModel({
     'MCCollapsedRequests.cfg',
     'MCConditionalRequests.cfg',
     'MCStoredFields.cfg',
+    ...brokenConfigs({
+      'MCHttpCacheBrokenAuthorization.cfg': 'PrivateStaysPrivateInv',
+      'MCHttpCacheBrokenOlder.cfg': 'MonotoneProp',
+      'MCHttpCacheBrokenUnsafe.cfg': 'InvalidatedByUnsafeInv',
+      'MCHttpCacheBrokenDelay.cfg': 'StaleBoundInv',
+      'MCCollapsedRequestsBrokenTimeout.cfg': 'AnsweredInTimeInv',
+      'MCCollapsedRequestsBrokenFirstOnly.cfg': 'StaleIfErrorProp',
+      'MCConditionalRequestsBrokenMatch.cfg': 'MatchIsCurrentInv',
+      'MCConditionalRequestsBrokenUnmodified.cfg': 'TransparentInv',
+      'MCStoredFieldsBrokenConnection.cfg': 'EndToEndInv',
+      'MCConditionalRequestsBrokenDate.cfg': 'NoNeedlessTransferInv',
+    }),
   ],
   mapping,
   mappings: [
@@ -77,7 +84,7 @@ export const model = defineModel({
   ],
   replay: {
     config: 'MCHttpCacheReplay.cfg',
-    protocol: httpCache(chain),
+    protocol: build(chain),
     options: { network: 'copies', link },
     workload: anything,
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
@@ -91,12 +98,12 @@ export const model = defineModel({
     eventsMax: 140,
     settled,
   },
-  run: { protocol: () => httpCache(cluster), workload: load, listen },
+  run: { protocol: () => build(cluster), workload: load, listen },
   // Two users of one browser, one after the other, and time.
   refine: {
     ...refined,
     config: 'MCHttpCacheRefine.cfg',
-    protocol: httpCache({
+    protocol: build({
       ...withoutProxy,
       clients: [sharedBrowser],
       secondsMax: { origin: 0, caches: 3 },
@@ -127,9 +134,7 @@ export const model = defineModel({
     },
   ],
   condition: boundedStaleness,
-  invariants,
-  stepProperties: stepPropertiesOf(chain),
-  timed: timedOf(defaultTimeoutTicks),
+  checks,
   messageChecks: {},
   fairness: {
     waived: {
@@ -151,7 +156,7 @@ export const model = defineModel({
       'crash in the middle of a step': 10,
     },
   },
-  scenarios: [...scenarios, ...ruleScenarios, ...proxyScenarios, ...originScenarios],
+  scenarios,
   mutants,
   mutationScore: 'reported',
   lesson,

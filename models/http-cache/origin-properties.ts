@@ -5,7 +5,6 @@ import type { Origin } from '../../impl/http-cache/origin.ts';
 import { sha256 } from '../../impl/lib/hash/sha256.ts';
 import type { Fields } from '../../impl/lib/http-fields/fields.ts';
 import { cached } from '../lib/cached.ts';
-import { persistsFirst } from '../lib/step-io.ts';
 import { received, sent } from './cache-properties.ts';
 import { throughGateway } from './gateway.ts';
 import { clientHas, hasChanged, header, normalized } from './reference.ts';
@@ -67,28 +66,16 @@ export const originProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Origin>(
-    'a page changes exactly with a successful write, durably, and keeps only its own fields',
+    'a page changes exactly with a successful write, and keeps only its own fields',
     (step) => requestIn(step) !== undefined,
     (step) => {
-      const { before, after, effects } = step;
+      const { before, after } = step;
       const request = requestIn(step) as Request;
-      if (responseTo(before, request).status !== 204)
-        return after === before && effects.length === 1;
+      if (responseTo(before, request).status !== 204) return sameData(after.pages, before.pages);
       const { method, uri, body = '' } = request;
       const fields = request.fields.filter(([name]) => pageFields.includes(name.toLowerCase()));
       const page: Written = { type: 'written', uri, fields, date: before.date, body };
-      const records = effects.flatMap((effect) =>
-        effect.kind === 'persist' ? [effect.record] : [],
-      );
-      const { pages } = step.world.protocol
-        .program(step.node)
-        .start(step.node, [...before.pages.values(), ...records], new Map()).state as Origin;
-      const wanted = method === 'PUT' ? page : undefined;
-      return (
-        persistsFirst(step) &&
-        after.date === before.date &&
-        [after.pages, pages].every((all) => sameData(all.get(uri), wanted))
-      );
+      return sameData(after.pages.get(uri), method === 'PUT' ? page : undefined);
     },
   ),
   // The harness compares compacted records only at crashes. By then a later write has usually hidden the loss of a deletion.

@@ -11,4 +11,20 @@ export const recorded = {
     "MCConditionalRequests.cfg": [12, 9277, 3],
     "MCStoredFields.cfg": [16, 9298, 5],
   },
+  costs: {
+    "messagesPerOperation": 3.85,
+    "messagesPerOperationWithFault": 2.56,
+    "bytesPerOperation": 746,
+    "bytesPerOperationWithFault": 487,
+    "messagesPerTickInOutage": 0.0115,
+  },
+  mutants: {
+    "pages of users who are logged in are stored for everybody": 1,
+    "Vary is ignored": 16,
+    "the Age of a response is not added": 1,
+    "a response that was in flight during a write is stored": 1,
+    "after a failure the waiting requests are collapsed again": 1,
+    "the origin ignores preconditions": 15,
+    "a restarted cache reuses the ids of its requests": 1,
+  },
 };

@@ -1,11 +1,9 @@
 /** The clusters of random histories. The drawn ones vary every option, and add pages with generated header fields. */
 import { defineSettings, similarNames } from 'lockstep/model';
-import { httpCache } from '../../impl/http-cache/http-cache.ts';
-import { stepPropertiesOf } from './configured.ts';
+import { browserTimeoutOf, build, defaultTimeoutTicks } from './checks.ts';
 import { withGateway } from './gateway.ts';
 import { generated } from './generated-requests.ts';
 import { site, userNames } from './pages.ts';
-import { browserTimeoutOf, defaultTimeoutTicks, timedOf } from './timed.ts';
 
 /** The origin's clock must stop, or no run would settle. */
 export const chain = {
@@ -42,9 +40,7 @@ export const settings = defineSettings({
       .map(({ isHot, ...drawn }) => ({ ...drawn, ...(isHot && { isHot }) })),
   histories: 75,
   scope: ({ uris, salt: _, isHot: __, ...options }) => ({
-    protocol: withGateway(httpCache({ ...chain, ...options, site: siteWith(uris[0] as string) })),
-    timed: timedOf(options.timeoutTicks),
-    stepProperties: stepPropertiesOf(options),
+    protocol: withGateway(build({ ...chain, ...options, site: siteWith(uris[0] as string) })),
     constants: {
       Timeout: options.timeoutTicks,
       ClientTimeout: browserTimeoutOf(options.timeoutTicks),

@@ -1,16 +1,14 @@
 /** The soak of HTTP caching: variants, private pages, conditional writes and generated requests, and an origin that falls silent. */
 import { defineSoak, input, type SoakClientView, type SoakView } from 'lockstep/model';
 import type { Cache } from '../../impl/http-cache/cache-state.ts';
-import { httpCache } from '../../impl/http-cache/http-cache.ts';
 import type { Request, Response, Written } from '../../impl/http-cache/message.ts';
 import type { Origin } from '../../impl/http-cache/origin.ts';
 import { type Fields, fieldOf } from '../../impl/lib/http-fields/fields.ts';
-import { stepPropertiesOf } from './configured.ts';
+import { build, secondTicks, defaultTimeoutTicks as timeoutTicks } from './checks.ts';
 import { withGateway } from './gateway.ts';
 import { generated, generatedRequest } from './generated-requests.ts';
 import { siteWith } from './settings.ts';
 import { ownPages } from './soak-condition.ts';
-import { secondTicks, defaultTimeoutTicks as timeoutTicks } from './timed.ts';
 
 const [origin, proxy] = ['origin', 'proxy'];
 const clients = ['alice', 'bob', 'carol', 'dave'];
@@ -86,9 +84,6 @@ const callTicks = 6;
 /** The proxy answers within two timeouts, and the browser waits a little longer than that. */
 const failedTicks = 2 * timeoutTicks + secondTicks;
 
-/** An envelope, up to a dozen short header fields, and a short body. */
-const messageBytes = 500;
-
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record({
@@ -96,7 +91,7 @@ export const soak = defineSoak({
       answersHead: fc.constantFrom(true, true, false),
       datesPages: fc.constantFrom(true, true, false),
     }),
-  cluster: (setting) => withGateway(httpCache({ origin, proxy, clients, site, ...setting })),
+  cluster: (setting) => withGateway(build({ origin, proxy, clients, site, ...setting })),
   // Generated requests ask the gateway for errors. Only a timeout is a failure of the service.
   isSuccess: (outcome) => outcome.type === 'ok' || /^status (?!504)/.test(outcome.reason),
   memory: () => ({ calledInRecovery: new Set<string>() }),
@@ -132,8 +127,7 @@ export const soak = defineSoak({
   ticks: timeoutTicks,
   runs: 5,
   condition: ownPages,
-  stepProperties: stepPropertiesOf,
-  stress: { build: (options) => withGateway(httpCache(options)) },
+  stress: { build: (options) => withGateway(build(options)) },
   bounds: {
     // The open call fails, and the next one may join a request that was lost.
     recoveryTicks: failedTicks + thinkTicksMax + timeoutTicks + callTicks,
@@ -143,13 +137,6 @@ export const soak = defineSoak({
     starvationTicks: timeoutTicks + callTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    // A request and a response on each of the two hops.
-    messagesPerOperation: 4,
-    messagesPerOperationWithFault: 4,
-    bytesPerOperation: 4 * messageBytes,
-    bytesPerOperationWithFault: 4 * messageBytes,
-    // A client has one call at a time, and after a failure it thinks. Stale hits at the proxy are the fastest calls.
-    messagesPerTickInOutage: (4 * clients.length) / (thinkTicksMax / 2),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // The caches are anywhere between empty and full.

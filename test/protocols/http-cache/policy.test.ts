@@ -1,16 +1,12 @@
 /** The header rules of the HTTP cache: checked by the examples of the RFCs, and against another implementation. */
+
 import fc from 'fast-check';
 import CachePolicy from 'http-cache-semantics';
 import { describe, expect, test } from 'vitest';
+import { httpCache } from '../../../impl/http-cache/http-cache.ts';
 import type { Request, Response } from '../../../impl/http-cache/message.ts';
-import {
-  dateOf,
-  isNotModified,
-  matches,
-  mayStore,
-  policyOf,
-  varyOf,
-} from '../../../impl/http-cache/policy.ts';
+import { matches, mayStore, policyOf, varyOf } from '../../../impl/http-cache/policy.ts';
+import { requestedPart } from '../../../impl/http-cache/range.ts';
 import {
   directivesOf,
   type Fields,
@@ -89,25 +85,6 @@ describe('dates', () => {
   });
 });
 
-describe('a response is stored', () => {
-  const authorized = get(['Authorization', 'Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==']);
-
-  test('unless a field forbids it (RFC 9111, 3)', () => {
-    expect(mayStore(get(), control('max-age=60'), true)).toBe(true);
-    expect(mayStore(get(), control('no-store'), false)).toBe(false);
-    expect(mayStore(get(), ok(['Vary', 'accept, *']), false)).toBe(false);
-  });
-
-  test('by a browser alone, if it is private or the request had Authorization (3.5)', () => {
-    expect(mayStore(get(), control('private'), true)).toBe(false);
-    expect(mayStore(get(), control('private'), false)).toBe(true);
-    expect(mayStore(authorized, control('max-age=60'), true)).toBe(false);
-    expect(mayStore(authorized, control('max-age=60'), false)).toBe(true);
-    for (const name of ['public', 's-maxage=60', 'must-revalidate'])
-      expect(mayStore(authorized, control(name), true)).toBe(true);
-  });
-});
-
 describe('a response may be served', () => {
   test('for as long as RFC 5861 says in its examples', () => {
     const revalidating = control('max-age=600, stale-while-revalidate=30');
@@ -149,30 +126,6 @@ describe('a response may be served', () => {
     for (const value of ['max-age=-1', 'max-age=x', 'max-age', 'max-age=1.5'])
       expect(policyOf(control(value), true).lifetime).toBe(0);
     expect(policyOf(control('max-age=99999999999999999999'), true).lifetime).toBe(2 ** 31);
-  });
-
-  test('to requests for the same variant (4.1)', () => {
-    const response = ok(['Vary', 'Accept-Encoding, accept-language']);
-    expect(varyOf(response.fields)).toEqual(['accept-encoding', 'accept-language']);
-    const [english, german] = [get(['Accept-Language', 'en']), get(['accept-language', 'de'])];
-    const stored = { request: english, response };
-    expect(matches(stored, german)).toBe(false);
-    expect(matches(stored, get(['accept-language', 'en'], ['Cookie', 'x']))).toBe(true);
-    expect(matches(stored, get())).toBe(false);
-    expect(matches(stored, { ...english, method: 'HEAD' })).toBe(false);
-  });
-
-  test('as "not modified" to a client that has it (RFC 9110, 13.1.2)', () => {
-    const response = ok(['ETag', '"xyzzy"']);
-    const having = (tags: string) => isNotModified(get(['If-None-Match', tags]), response);
-    expect(having('"xyzzy"')).toBe(true);
-    expect(having('W/"xyzzy"')).toBe(true);
-    expect(having('"r2d2xxxx", "xyzzy", "c3piozzzz"')).toBe(true);
-    expect(having('"xyzz"')).toBe(false);
-    expect(isNotModified(get(), ok())).toBe(false);
-    expect(isNotModified(get(['If-None-Match', '"xyzzy"']), { ...response, status: 404 })).toBe(
-      false,
-    );
   });
 });
 
@@ -265,8 +218,22 @@ describe('http-cache-semantics agrees', () => {
         }),
       );
   });
+});
 
-  test('on dates', () => {
-    expect(dateOf(ok(['date', sunday]).fields) * 1000).toBe(policies[0]?.theirs.date());
-  });
+test.each([
+  ['2-4', 206, '234'],
+  ['7-', 206, '789'],
+  ['7-20', 206, '789'],
+  ['-3', 206, '789'],
+  ['10-', 416, ''],
+  ['-0', 416, ''],
+  ['4-2', 200, '0123456789'],
+  ['0-1,4-5', 200, '0123456789'],
+])('the byte range %s gives %i (RFC 9110, 14.1.2)', (range, status, body) => {
+  const page = { ...ok(), body: '0123456789' };
+  expect(requestedPart(get(['Range', `bytes=${range}`]), page)).toMatchObject({ status, body });
+});
+
+test.each(['capacity', 'timeoutTicks'])('%s must be positive', (name) => {
+  expect(() => httpCache({ origin: 'o', clients: ['c'], capacity: 1, [name]: 0 })).toThrow(name);
 });

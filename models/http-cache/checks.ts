@@ -1,8 +1,21 @@
-/** The durations of HTTP caching. The defaults are stated here again, so that a change in the code is noticed. */
-import { notBefore, type TimedProperty, type TimedStep, within } from 'lockstep/model';
+/** The properties of a cluster with given options: its limits and durations, and the step properties of its nodes. */
+import {
+  durableBeforeSent,
+  type NodeChecks,
+  nodeInvariant,
+  notBefore,
+  type Protocol,
+  type TimedProperty,
+  type TimedStep,
+  within,
+  withSetup,
+} from 'lockstep/model';
 import type { Cache } from '../../impl/http-cache/cache-state.ts';
+import { type HttpCacheOptions, httpCache } from '../../impl/http-cache/http-cache.ts';
 import type { Origin } from '../../impl/http-cache/origin.ts';
-import { mayServe } from './cache-properties.ts';
+import { observing } from '../lib/observing.ts';
+import { cacheProperties, mayServe, sent } from './cache-properties.ts';
+import { originProperties } from './origin-properties.ts';
 
 export const [secondTicks, defaultTimeoutTicks] = [90, 1000];
 
@@ -21,7 +34,19 @@ function isCounting(state: Cache | Origin): boolean {
 const advances = ({ before, after }: TimedStep<Cache | Origin>): boolean =>
   before !== undefined && after !== undefined && clockOf(before) !== clockOf(after);
 
-export function timedOf(timeoutTicks: number): readonly TimedProperty[] {
+/** Otherwise a user could get the response to another user's request from before a restart. */
+const uniqueIds = observing('a cache never uses the id of a request again', () => {
+  const used = new Set<string>();
+  return (step) => {
+    for (const { source, id } of sent(step, 'Request')) {
+      if (used.has(`${source} ${id}`)) return `${source} uses ${id} twice`;
+      used.add(`${source} ${id}`);
+    }
+    return true;
+  };
+});
+
+function timedOf(timeoutTicks: number): readonly TimedProperty[] {
   const request = {
     appliesTo: isCache,
     pending: ({ open }: Cache) => open.keys(),
@@ -50,4 +75,28 @@ export function timedOf(timeoutTicks: number): readonly TimedProperty[] {
       ticks: secondTicks,
     }),
   ];
+}
+
+/** Lets the properties find the options of a run. */
+export function build(options: HttpCacheOptions): Protocol {
+  return withSetup(httpCache(options), options);
+}
+
+export function checks({
+  capacity,
+  timeoutTicks = defaultTimeoutTicks,
+}: HttpCacheOptions): NodeChecks {
+  return {
+    invariants: [
+      nodeInvariant<Cache>(
+        'pages, their variants and the eviction queue fit the capacity',
+        isCache,
+        ({ pages, queue }) =>
+          Math.max(pages.size, queue.size) <= capacity &&
+          [...pages.values()].every(({ length }) => length <= capacity),
+      ),
+    ],
+    stepProperties: [...cacheProperties, ...originProperties, durableBeforeSent()],
+    timed: [...timedOf(timeoutTicks), uniqueIds],
+  };
 }

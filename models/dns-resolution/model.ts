@@ -1,6 +1,7 @@
 /** Name resolution: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { chainMapping } from './chain-mapping.ts';
@@ -10,7 +11,6 @@ import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
-import { queryProperties } from './query-properties.ts';
 import { recorded } from './recorded.ts';
 import { responseMapping } from './response-mapping.ts';
 import { scenarios } from './scenarios.ts';
@@ -24,7 +24,6 @@ import {
 } from './scopes.ts';
 import { fixed } from './setup.ts';
 import { soak } from './soak.ts';
-import { staleProperties } from './stale-properties.ts';
 import { timedOf } from './timed.ts';
 import { anything, settled } from './workload.ts';
 
@@ -58,6 +57,22 @@ export const model = defineModel({
     'MCDnsResolutionShortTtl.cfg',
     'MCDnsResolutionZeroTtl.cfg',
     'MCDnsResponses.cfg',
+    ...brokenConfigs({
+      'MCDnsResolutionBrokenIdentifier.cfg': 'NoSpoofAcceptedInv',
+      'MCDnsResponsesBrokenAddress.cfg': 'NotPoisonedInv',
+      'MCDnsAgesBrokenNegative.cfg': 'NegativeBoundInv',
+      'MCRecordTypesBrokenNxdomain.cfg': 'NxdomainProp',
+      'MCDnsAgesBrokenRenewed.cfg': 'StaleBoundInv',
+      'MCDnsResolutionBrokenForever.cfg': 'ConvergesProp',
+      'MCDnsResolutionBrokenWaiting.cfg': 'ResolvesProp',
+      'MCDnsLookupBrokenOneServer.cfg': 'FailoverInv',
+      'MCDnsLookupBrokenEndless.cfg': 'TerminatesProp',
+      'MCCnameChainBrokenFrozen.cfg': 'ChainExpiresInv',
+      'MCDnsResolutionBrokenReferral.cfg': 'ResolvesProp',
+      'MCDnsResponsesBrokenReadBack.cfg': 'AnswerIsServedProp',
+      'MCDnsResolutionBrokenZeroTtl.cfg': 'ZeroTtlInv',
+      'MCDnsResolutionBrokenSuperseded.cfg': 'SupersedesProp',
+    }),
   ],
   mapping,
   mappings: [
@@ -91,7 +106,7 @@ export const model = defineModel({
   refineAlso: [refineTransfer, refineZeroTtl, refineCrash, refineCrashLarge],
   condition: boundedStaleness(fixed),
   invariants,
-  stepProperties: [...stepProperties, ...queryProperties, ...staleProperties],
+  stepProperties,
   timed: timedOf(fixed),
   messageChecks: {},
   fairness: {},

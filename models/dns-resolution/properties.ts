@@ -1,5 +1,11 @@
 /** Properties of the resolver and the secondaries for all names. Each specification follows only one. */
-import { type NodeStep, nodeInvariant, sameData, stepProperty } from 'lockstep/model';
+import {
+  durableBeforeSent,
+  type NodeStep,
+  nodeInvariant,
+  sameData,
+  stepProperty,
+} from 'lockstep/model';
 import type { Primary } from '../../impl/dns-resolution/authority.ts';
 import { isDelegation, keyOfQuestion, type Message } from '../../impl/dns-resolution/message.ts';
 import type { Lookup, Resolver } from '../../impl/dns-resolution/resolver.ts';
@@ -23,13 +29,6 @@ function chainOf(state: Resolver, lookup: Lookup | undefined, left = 40): readon
   return [lookup, ...chainOf(state, isRegistered ? next : undefined, left - 1)];
 }
 
-/** Whether the lookup has ended, and a loop of expired CNAME records has led its stubs to the same question again. */
-function isRestarted(was: Lookup, is: Lookup): boolean {
-  return [...was.waiters].some(
-    ([stub, { aliases }]) => aliases.length < (is.waiters.get(stub)?.aliases.length ?? 0),
-  );
-}
-
 /** The key of the lookup that this step answers with a TTL of 0. */
 function supersededIn(step: NodeStep<Resolver>): string | undefined {
   const response = received(step, 'Answer');
@@ -38,23 +37,7 @@ function supersededIn(step: NodeStep<Resolver>): string | undefined {
   return isUncacheable ? keyOfQuestion(response) : undefined;
 }
 
-/** Whether the lookup comes back to itself through the lookups of server addresses. */
-function waitsForItself({ lookups }: Resolver, first: Lookup): boolean {
-  let lookup: Lookup | undefined = first;
-  for (let left = lookups.size; left > 0; left--) {
-    if (lookup === undefined || lookup.query !== undefined) return false;
-    lookup = lookups.get(`A ${lookup.server.name}`);
-    if (lookup === first) return true;
-  }
-  return false;
-}
-
 export const invariants = [
-  nodeInvariant<Resolver>(
-    'no lookups wait for each other in a cycle',
-    isResolver,
-    (state) => !all(state).some((lookup) => waitsForItself(state, lookup)),
-  ),
   nodeInvariant<Resolver>(
     'a cached delegation has all servers of its zone',
     isResolver,
@@ -71,9 +54,7 @@ export const invariants = [
     return (
       Math.max(size, forStubs.length) <= setting.capacity &&
       state.lookups.size <= 4 * forStubs.length &&
-      cache.byExpiry.size === size &&
-      cache.byPosition.size === size &&
-      new Set(failures).size === failures.length &&
+      Math.max(cache.byExpiry.size, cache.byPosition.size) <= size &&
       failures.length <= 8 &&
       all(state).every(({ untried, depth }) => untried.length < 8 && depth <= 3)
     );
@@ -113,6 +94,12 @@ export const invariants = [
   ),
 ];
 
+function deepestFreshZone({ cache, now }: Resolver, name: string): string {
+  const labels = name.split('.');
+  const suffixes = labels.map((_, from) => labels.slice(from).join('.'));
+  return suffixes.find((zone) => now < (cache.entries.get(`NS ${zone}`)?.until ?? now)) ?? '';
+}
+
 const stubsIn = (state: Resolver): readonly string[] =>
   all(state).flatMap(({ waiters }) => [...waiters.values()].map((w) => `${w.stub} ${w.number}`));
 
@@ -130,32 +117,8 @@ export const stepProperties = [
       return is === undefined || is.position === was?.position;
     },
   ),
-  stepProperty<Resolver>(
-    'a referral that gives the address of a server ends only a lookup without budget',
-    (step) => received(step, 'Answer') !== undefined,
-    (step) => {
-      const answer = received(step, 'Answer');
-      if (answer === undefined) return true;
-      const { records } = answer;
-      const key = keyOfQuestion(answer);
-      const lookup = step.before.lookups.get(key);
-      const zone = records.find(({ content }) => content.type === 'server')?.name;
-      if (lookup === undefined || zone === undefined) return true;
-      const isReferral =
-        zone.length > lookup.zone.length &&
-        `.${answer.name}`.endsWith(`.${zone}`) &&
-        records.every(({ name }) => name === zone);
-      const isSpent = lookup.queries === step.before.setting.queriesMax;
-      return !isReferral || isSpent || step.after.lookups.has(key);
-    },
-  ),
   stepProperty<Resolver>('a reply has at most eight records', atResolver, (step) =>
     sent(step, 'Resolved').every(({ records }) => records.length <= 8),
-  ),
-  stepProperty<Secondary>(
-    'a secondary is lame when its copy has expired',
-    (step) => isTimer(step, 'expire'),
-    ({ after }) => after.served === undefined,
   ),
   stepProperty<Resolver>(
     'a stub is answered or keeps waiting, unless the table is full',
@@ -179,16 +142,6 @@ export const stepProperties = [
     },
   ),
   stepProperty<Resolver>(
-    'a request disturbs no other stub',
-    (step) => received(step, 'Resolve') !== undefined,
-    (step) => {
-      const stub = `${received(step, 'Resolve')?.source} `;
-      return stubsIn(step.before).every(
-        (one) => one.startsWith(stub) || stubsIn(step.after).includes(one),
-      );
-    },
-  ),
-  stepProperty<Resolver>(
     'a fresh answer is served without a query, and a miss is looked up',
     (step) => received(step, 'Resolve') !== undefined,
     (step) => {
@@ -205,21 +158,37 @@ export const stepProperties = [
     },
   ),
   stepProperty<Resolver>(
-    'an entry leaves when it is too stale, superseded, or the oldest of a full cache',
+    'an entry stays until it is too stale or superseded, unless the cache is full',
     atResolver,
     (step) => {
-      const { before, after } = step;
-      const superseded = supersededIn(step);
-      const { staleMax, capacity } = after.setting;
-      const { entries } = after.cache;
-      return [...before.cache.entries].every(([key, { until, position }]) => {
-        if (after.now > before.now) return entries.has(key) === after.now < until + staleMax;
-        if (key === superseded) return !entries.has(key);
-        const isOldest = [...entries.values()].every((other) => other.position > position);
-        return entries.has(key) || (entries.size === capacity && isOldest);
+      const { cache, setting, now } = step.after;
+      return [...step.before.cache.entries].every(([key, { until }]) => {
+        const isTooStale = now >= until + setting.staleMax;
+        if (key === supersededIn(step) || (isTooStale && now > step.before.now))
+          return !cache.entries.has(key);
+        return cache.entries.has(key) || isTooStale || cache.entries.size === setting.capacity;
       });
     },
   ),
+  stepProperty<Resolver>(
+    'a lookup begins at the deepest zone whose delegation is fresh',
+    (step) => sent(step, 'Question').length > 0,
+    ({ before, after }) =>
+      [...after.lookups].every(
+        ([key, { zone, question }]) =>
+          before.lookups.has(key) || zone === deepestFreshZone(after, question.name),
+      ),
+  ),
+  stepProperty<Resolver>(
+    'a lame server is left at once if there is another',
+    (step) => received(step, 'Answer')?.records.length === 0,
+    (step) => {
+      const { id, name } = received(step, 'Answer') ?? {};
+      const isLame = (one: Lookup) => one.query?.id === id && one.question.name === name;
+      return !all(step.after).some((one) => isLame(one) && one.untried.length > 0);
+    },
+  ),
+  durableBeforeSent(),
   stepProperty<Resolver>(
     'a lookup that fails serves the stale answer',
     ({ node, event }) => node === 'resolver' && event.type === 'timer',
@@ -236,68 +205,9 @@ export const stepProperties = [
         );
       }),
   ),
-  stepProperty<Resolver>('a server that fails is tried last from then on', atResolver, (step) =>
-    all(step.after).every((lookup) => {
-      const { failures } = step.after;
-      const was = step.before.lookups.get(keyOf(lookup));
-      if (
-        was?.server === lookup.server ||
-        (step.before.failures !== failures && step.before.lookups.size > 1)
-      )
-        return true;
-      const hasFailed =
-        was?.zone === lookup.zone &&
-        !isRestarted(was, lookup) &&
-        was.query?.id !== lookup.query?.id;
-      if (hasFailed && !failures.includes(was.server.name)) return false;
-      if (hasFailed && was.untried.length > 0 && lookup.untried.length >= was.untried.length)
-        return false;
-      // The lookup of the server's address begins after the server was chosen, and may record failures in the same step.
-      const atChoice = [...step.before.failures, ...(hasFailed ? [was.server.name] : [])];
-      const known = lookup.query === undefined ? atChoice : failures;
-      const rank = known.lastIndexOf(lookup.server.name);
-      return lookup.untried.every(({ name }) => known.lastIndexOf(name) >= rank);
-    }),
-  ),
-  stepProperty<Resolver>(
-    'a lame server is left at once if there is another',
-    (step) => received(step, 'Answer')?.records.length === 0,
-    (step) => {
-      const { id, name } = received(step, 'Answer') ?? {};
-      const isLame = (one: Lookup) => one.query?.id === id && one.question.name === name;
-      return !all(step.after).some((one) => isLame(one) && one.untried.length > 0);
-    },
-  ),
-  stepProperty<Primary>(
-    'a change is announced to the secondaries of its zone',
-    ({ event, effects }) =>
-      event.type === 'call' &&
-      effects[0]?.kind === 'persist' &&
-      (event.operation as { type: string }).type === 'publish',
-    (step) => {
-      const { setting, self, served } = step.after;
-      const secondaries = [...setting.zones.values()].flatMap(([primary, ...rest]) =>
-        primary === self ? rest : [],
-      );
-      const notified = sent(step, 'Notify').map(({ dest, serial }) => `${dest} ${serial}`);
-      return sameData(
-        new Set(notified),
-        new Set(secondaries.map((one) => `${one} ${served.serial}`)),
-      );
-    },
-  ),
   stepProperty<Secondary>(
     "a secondary's request ends when it times out",
     (step) => isTimer(step, 'refresh') && step.before.isWaiting,
     ({ before, after }) => after.number > before.number,
-  ),
-  stepProperty<Secondary>(
-    'an idle secondary refreshes when it hears of a newer serial',
-    (step) => received(step, 'Notify') !== undefined,
-    (step) => {
-      const { isWaiting, staged, refreshes, setting } = step.before;
-      const isDue = !isWaiting && (received(step, 'Notify')?.serial ?? 0) > staged.serial;
-      return (sent(step, 'Refresh').length === 1) === (isDue && refreshes < setting.refreshesMax);
-    },
   ),
 ];

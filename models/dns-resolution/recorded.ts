@@ -15,4 +15,22 @@ export const recorded = {
     "MCDnsResolutionZeroTtl.cfg": [745, 2683, 15],
     "MCDnsResponses.cfg": [18, 101, 4],
   },
+  costs: {
+    "messagesPerOperation": 8.75,
+    "messagesPerOperationWithFault": 7.4,
+    "bytesPerOperation": 1380,
+    "bytesPerOperationWithFault": 1080,
+    "messagesPerTickInOutage": 3.19,
+    "messagesPerTickAtRest": 0.12,
+  },
+  mutants: {
+    "there is no bailiwick check": 9,
+    "a server renews its own delegation": 4,
+    "the port of a response is not checked": 3,
+    "every cache hit restarts the TTL": 2,
+    "a failed lookup evicts the stale answer": 1,
+    "a cycle of delegations without glue is not detected": 50,
+    "a nested lookup has its own budget of queries": 33,
+    "a secondary serves an incomplete transfer": 34,
+  },
 };

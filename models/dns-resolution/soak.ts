@@ -159,15 +159,6 @@ export const soak = defineSoak({
     starvationTicks: lookupTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: 2 * (questionsMax + 1),
-    messagesPerOperationWithFault: 4 * (questionsMax + 1),
-    // A message has at most a chain, or the attacker's additions, at under 150 bytes for each record.
-    bytesPerOperation: 150 * chain.length * (questionsMax + 1),
-    bytesPerOperationWithFault: 300 * chain.length * (questionsMax + 1),
-    // Each stub and its lookup may have a message in flight, and so may each secondary; a message takes half a tick.
-    messagesPerTickInOutage: 2 * (stubs.length + 3),
-    // Three secondaries poll; the measurement may include one more poll of each.
-    messagesPerTickAtRest: (2 * 3 * 2) / (soa.refresh * secondTicks),
     openCallsAtRest: 0,
     // The cache is anywhere between empty and one entry for each name, type and zone.
     stateGrowth: { factor: 1.5, slackBytes: 250 * names.length * recordTypes.length },

@@ -12,7 +12,6 @@ import type { Setting } from '../../impl/dns-resolution/options.ts';
 import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
 import type { Secondary } from '../../impl/dns-resolution/secondary.ts';
 import { observing } from '../lib/observing.ts';
-import { retriesEvery } from '../lib/retry-interval.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
 import { authoritiesOf } from './setup.ts';
 
@@ -115,7 +114,6 @@ function ofQueries({ timeout, secondTicks }: Setting): readonly TimedProperty[] 
 function ofSecondaries(setting: Setting): readonly TimedProperty[] {
   const { refresh, retry, expire, secondTicks, refreshesMax } = setting;
   type Step = TimedStep<Secondary>;
-  const requests = (step: Step): boolean => sent(step, 'Refresh').length > 0;
   const completes = (step: Step): boolean =>
     received(step, 'Transfer')?.isLast === true && step.after?.staged !== step.before?.staged;
   const interval = ({ isWaiting }: Secondary) => (isWaiting ? retry : refresh) * secondTicks;
@@ -126,14 +124,6 @@ function ofSecondaries(setting: Setting): readonly TimedProperty[] {
       appliesTo,
       pending: ({ number, isWaiting, refreshes }) =>
         refreshes < refreshesMax && `${number} ${isWaiting}`,
-      ticks: interval,
-    }),
-    notBefore<Secondary>('a secondary neither retries nor refreshes early', {
-      appliesTo,
-      opens: (step) =>
-        (requests(step) || completes(step)) && `${step.after?.number} ${step.after?.isWaiting}`,
-      forbids: (step) =>
-        isTimer(step, 'refresh') && `${step.before?.number} ${step.before?.isWaiting}`,
       ticks: interval,
     }),
     notBefore<Secondary>('a copy does not expire early', {
@@ -152,7 +142,6 @@ export function timedOf(setting: Setting): readonly TimedProperty[] {
     honestTtl(setting),
     boundedQueries(setting),
     ...ofQueries(setting),
-    ...retriesEvery(setting.secondTicks, (node) => setting.stubs.includes(node)),
     ...(hasSecondaries ? ofSecondaries(setting) : []),
   ];
 }

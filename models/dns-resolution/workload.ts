@@ -121,7 +121,7 @@ function changes(made: number, turn: number, names: readonly string[]): readonly
 }
 
 /** Of the ID, the port and the source address, each guess has two right. */
-export function guesses(world: World): readonly Event[] {
+function guesses(world: World): readonly Event[] {
   const query = resolverOf(world)?.lookups.get(keyOfQuestion({ name: victim }))?.query;
   if (query === undefined || !world.protocol.nodes.includes(attacker)) return [];
   const right: Forgery = { type: 'forge', id: query.id, port: query.port, source: query.address };

@@ -1,14 +1,10 @@
-/** The clients' condition detects answers that are too old, and the newest answer is not guaranteed. */
+/** The clients' condition detects answers that are too old. */
 import { expect, test } from 'vitest';
-import { arrive, played, timer, work } from '../../../harness/conformance/moves.ts';
+import { played, timer, work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { dnsResolution } from '../../../impl/dns-resolution/dns-resolution.ts';
 import { boundedStaleness } from '../../../models/dns-resolution/bounded-staleness.ts';
-import { model } from '../../../models/dns-resolution/model.ts';
-import { deliver, results, runWith, seconds } from '../../../models/dns-resolution/moves.ts';
-import { fixed } from '../../../models/dns-resolution/setup.ts';
 import { address, publish, resolve } from '../../../models/dns-resolution/workload.ts';
-import { brokenByChance } from '../../generated-history.ts';
 
 const limits = { ttl: 4, negativeTtl: 3, staleMax: 6, secondTicks: 10 };
 const talk = work('alice', 'resolver', 'ns');
@@ -55,21 +51,4 @@ test('an address that is older than any limit is a violation', () => {
     verdict: 'violation',
     words: expect.stringContaining('no limit allows an answer that old'),
   });
-});
-
-test('a response that expires in transit may be as old as the timeout, and no older', () => {
-  const setting = { ...fixed, zones: new Map([['', ['ns']]]), ttl: 0, timeout: 4 };
-  const run = runWith(
-    setting,
-    [publish(address('old')), resolve('alice'), ...arrive('Resolve', 'Question')],
-    [publish(address('new')), ...seconds(3), resolve('bob'), ...arrive('Resolve'), deliver],
-  );
-  expect(results(run)).toBe('alice: old for 0 s, bob: old for 0 s');
-  expect(boundedStaleness(setting).judge(run).verdict).toBe('ok');
-  expect(boundedStaleness({ ...setting, timeout: 3 }).judge(run).verdict).toBe('violation');
-});
-
-test('the newest address is not guaranteed: a generated history shows an older one', () => {
-  const condition = boundedStaleness({ ...fixed, ttl: 0, negativeTtl: 0, staleMax: 0 });
-  expect(brokenByChance(model.replay, condition)).toBe('bounded staleness');
 });

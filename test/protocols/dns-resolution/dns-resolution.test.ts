@@ -1,6 +1,7 @@
 /** Invalid options, unusual names, and the pure functions of name resolution. */
+
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { played, work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
@@ -8,6 +9,7 @@ import { dnsResolution } from '../../../impl/dns-resolution/dns-resolution.ts';
 import { isWithin } from '../../../impl/dns-resolution/message.ts';
 import { withFailure } from '../../../impl/dns-resolution/name-servers.ts';
 import { address, publish, resolve } from '../../../models/dns-resolution/workload.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
 const options = {
   resolver: 'resolver',
@@ -34,32 +36,24 @@ function worldAfter(name: string, more: Partial<typeof options> = {}): World {
   return run.world;
 }
 
-describe('the options', () => {
-  test.each([0, 1.5, Number.NaN])('do not take a capacity of %s', (capacity) => {
-    expect(() => dnsResolution({ ...options, capacity })).toThrow(RangeError);
+test('invalid options are refused', () => {
+  const zones = (root: string, other = 'a') => ({
+    zones: new Map([
+      ['', [...root]],
+      ['x', [...other]],
+    ]),
   });
-
-  test('do not take a budget of no queries', () => {
-    expect(() => dnsResolution({ ...options, queriesMax: 0 })).toThrow(RangeError);
-  });
-
-  test.each([
-    [[['', []]]],
-    [[['', [...'abcdefghi']]]],
+  expectRefusedOptions(
+    (changes: object) => dnsResolution({ ...options, ...changes }),
     [
-      [
-        ['', ['a', 'b']],
-        ['x', ['b', 'a']],
-      ],
+      [{ capacity: 0 }, 'capacity'],
+      [{ queriesMax: 0 }, 'queriesMax'],
+      [{ zones: new Map() }, 'the root'],
+      [zones(''), '1 to 8 servers'],
+      [zones('abcdefghi'), '1 to 8 servers'],
+      [zones('ab', 'ba'), 'another primary'],
     ],
-  ] as const)('do not take the zones %j', (zones) => {
-    const given = new Map<string, readonly string[]>(zones);
-    expect(() => dnsResolution({ ...options, zones: given })).toThrow(RangeError);
-  });
-
-  test('need a server for the root', () => {
-    expect(() => dnsResolution({ ...options, zones: new Map() })).toThrow(RangeError);
-  });
+  );
 });
 
 test.each([

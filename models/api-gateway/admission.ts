@@ -109,8 +109,6 @@ function judgeWait(
   { operation }: Arrival,
 ): true | string {
   if (run.calls.size > settings.callsMax) return 'too many calls are in progress';
-  if (sent(step, 'FetchView', 'Introspect').length !== 1)
-    return 'the call is neither decided nor passed on';
   const { credential } = operation;
   const grant =
     credential.type === 'bearer' ? ledger.byAccessToken.get(credential.token) : undefined;

@@ -1,5 +1,13 @@
 /** The clusters in which the gateway is checked. */
-import { type FastCheck, nodeNames, type Protocol, similarNames, type World } from 'lockstep/model';
+import {
+  type FastCheck,
+  nodeNames,
+  type Protocol,
+  setupOf,
+  similarNames,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import { apiGateway } from '../../impl/api-gateway/api-gateway.ts';
 import type { Cluster, Limits, Settings } from '../../impl/api-gateway/options.ts';
 import type { Route } from '../../impl/api-gateway/routes.ts';
@@ -113,17 +121,10 @@ export function settingsFor({ gateways, instances, users, ...limits }: Drawn): S
   return { ...clusterOf(gateways, instances, users), ...limits, secondTicks };
 }
 
-const known = new WeakMap<Protocol, Settings>();
+/** A protocol whose settings the mappings, the workload and the checks can look up. */
+export const build = (settings: Settings): Protocol => withSetup(apiGateway(settings), settings);
 
-/** A protocol whose settings the mappings and the workload can look up. */
-export function registered(settings: Settings, protocol = apiGateway(settings)): Protocol {
-  known.set(protocol, settings);
-  return protocol;
-}
-
-export function settingsIn({ protocol }: World): Settings {
-  return known.get(protocol) ?? replayed;
-}
+export const settingsIn = setupOf<Settings>;
 
 export function stateOf<State>(world: World, node: string): State | undefined {
   return world.nodes.get(node)?.state as State | undefined;

@@ -6,10 +6,10 @@ import type {
   HttpRoute,
   ListenScope,
 } from 'lockstep/model';
-import { apiGateway } from '../../impl/api-gateway/api-gateway.ts';
 import type { Credential, Operation, Refusal, Result } from '../../impl/api-gateway/message.ts';
+import { settingsOf } from '../../impl/api-gateway/options.ts';
 import type { Route } from '../../impl/api-gateway/routes.ts';
-import { clusterOf, routes } from './cluster.ts';
+import { build, clusterOf, routes } from './cluster.ts';
 
 type Handled = HttpResponse | AdapterCall<HttpResponse>;
 
@@ -204,13 +204,15 @@ const authRoutes: readonly HttpRoute[] = [
 export const listen: ListenScope = {
   protocol({ clients, servers = 2, tickMillis, secret, cryptography }) {
     const cluster = clusterOf(servers, 2);
-    return apiGateway({
-      ...cluster,
-      clients: [...cluster.clients, ...clients],
-      secret,
-      cryptography,
-      secondTicks: 1000 / tickMillis,
-    });
+    return build(
+      settingsOf({
+        ...cluster,
+        clients: [...cluster.clients, ...clients],
+        secret,
+        cryptography,
+        secondTicks: 1000 / tickMillis,
+      }),
+    );
   },
   adapter: {
     type: 'http',

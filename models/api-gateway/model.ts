@@ -4,19 +4,19 @@ import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import { settingsOf } from '../../impl/api-gateway/options.ts';
 import type { Instance } from '../../impl/api-gateway/service.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
-import { clusterOf, registered, replayed, skewMax } from './cluster.ts';
+import { build, clusterOf, replayed, skewMax } from './cluster.ts';
 import { compositionMapping } from './composition-mapping.ts';
 import { lesson } from './lesson.ts';
 import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { authorized, stepProperties } from './properties.ts';
+import { authorized, stepProperties, timedOf } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { compositionScope, sessionScope, settings } from './scopes.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { workload } from './workload.ts';
 
 const options: WorldOptions = {
@@ -60,6 +60,10 @@ export const model = defineModel({
     },
     { file: 'MCGatewaySessionsDebugTwoKeys.cfg', expect: { violation: 'DebugTwoKeys' } },
     { file: 'MCCompositionDebugDegraded.cfg', expect: { violation: 'DebugDegraded' } },
+    ...brokenConfigs({
+      'MCGatewaySessionsBrokenFailOpen.cfg': 'RevokedWithinInv',
+      'MCCompositionBrokenMixed.cfg': 'OneVersionOrMarkedInv',
+    }),
   ],
   mapping,
   mappings: [{ mapping: compositionMapping, config: 'MCCompositionReplay.cfg' }],
@@ -70,7 +74,7 @@ export const model = defineModel({
   fairness: {},
   replay: {
     config: 'MCGatewaySessionsReplay.cfg',
-    protocol: registered(replayed),
+    protocol: build(replayed),
     options,
     workload: workload(11),
     faults: [...usualFaults.filter((fault) => fault !== 'duplication'), 'clock jump', 'pause'],
@@ -112,12 +116,12 @@ export const model = defineModel({
     compositionScope(options, 'Versions'),
   ],
   run: {
-    protocol: (servers?: number) => registered(settingsOf(clusterOf(servers ?? 2, 2))),
+    protocol: (servers?: number) => build(settingsOf(clusterOf(servers ?? 2, 2))),
     workload: workload(Number.POSITIVE_INFINITY),
     status,
     listen,
   },
-  condition: authorized(['opaque']),
+  condition: authorized,
   evidence: {
     operations: 300,
     untaken: {},

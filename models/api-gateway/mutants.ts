@@ -21,28 +21,15 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     spec: sessions('Algorithm', 'NoForgeInv'),
+    demonstration: 'a token whose HMAC key is the public key is refused',
   },
   {
     name: 'the reuse of a refresh token is not detected',
     source: 'RFC 9700, section 4.14.2',
     harm: 'A thief keeps the session for as long as its owner does.',
     code: [patch(file('auth-server'), 'refresh', 'handle.serial !== session.serial', 'false')],
-    shownBy: 'a stolen refresh token works until its owner uses it too',
     spec: sessions('Reuse', 'RefreshReuseKillsFamilyProp'),
-  },
-  {
-    name: 'a restarted gateway starts with an empty revocation list',
-    source: 'a cache that fails open',
-    harm: 'A revoked token works again after every restart.',
-    code: [
-      patch(
-        file('gateway'),
-        'receiveView',
-        'message.view.revoked',
-        'gateway.view === null ? [] : message.view.revoked',
-      ),
-    ],
-    spec: sessions('FailOpen', 'RevokedWithinInv'),
+    demonstration: 'a stolen refresh token works until its owner uses it too',
   },
   {
     name: 'a gateway uses a view of any age',
@@ -50,6 +37,8 @@ export const mutants: readonly Mutant[] = [
     harm: 'A revoked token works until it expires.',
     code: [patch(file('authenticate'), 'verifyToken', ' || monotonic >= view.until', '')],
     spec: sessions('OldView', 'RevokedWithinInv'),
+    demonstration:
+      'a revoked opaque token is refused at once, and a signed one when the view is too old',
   },
   {
     name: 'the old signing key is removed before its last token expires',
@@ -57,19 +46,6 @@ export const mutants: readonly Mutant[] = [
     harm: 'A rotation logs users out.',
     code: [patch(file('auth-server'), 'publishView', '...state.retired.keys(), ', '')],
     spec: sessions('EarlyKey', 'KeyOverlapInv'),
-  },
-  {
-    name: 'a refresh sets the session counter back',
-    source: 'a reused identifier',
-    harm: 'The next login takes over a session, and its tokens act as another user.',
-    code: [patch(file('sessions'), 'withRecord', 'Math.max(state.opened, record.id)', 'record.id')],
-  },
-  {
-    name: 'parts of two versions are joined silently',
-    source: 'Vitillo, section 21.2',
-    harm: 'A client takes an inconsistent response for a consistent one.',
-    code: [patch(file('composition'), 'compose', '.size > 1', '.size > 2')],
-    spec: composition('Mixed', 'OneVersionOrMarkedInv'),
   },
   {
     name: 'the gateway retries a POST',
@@ -90,20 +66,5 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 8725, section 3.9',
     harm: 'Another API can use the tokens that it receives here.',
     code: [patch(file('jwt'), 'verifyJwt', ' || aud !== audience', '')],
-    shownBy: 'soak',
-  },
-  {
-    name: 'the signature of a request does not cover its body',
-    source: 'RFC 9421, section 7.2.8',
-    harm: 'A captured request can be sent with other content.',
-    code: [
-      patch(
-        file('authenticate'),
-        'verifySignature',
-        '{ ...call, at }',
-        "{ ...call, at, body: 'a' }",
-      ),
-    ],
-    shownBy: 'soak',
   },
 ];

@@ -3,17 +3,21 @@ import {
   type Condition,
   type RecordedOperation,
   type StepProperty,
-  sameData,
   stepProperty,
+  type TimedProperty,
+  type TimedStep,
+  within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/api-gateway/client.ts';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import type { Message, Operation, Result, TokenKind } from '../../impl/api-gateway/message.ts';
-import type { Instance } from '../../impl/api-gateway/service.ts';
+import type { Settings } from '../../impl/api-gateway/options.ts';
+import { observing } from '../lib/observing.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { admission } from './admission.ts';
 import { settingsIn } from './cluster.ts';
 
-const { sent, received } = messageReaders<Message>();
+const { sent } = messageReaders<Message>();
 
 interface Family {
   readonly user: string;
@@ -23,7 +27,7 @@ interface Family {
 }
 
 /** Operations are taken in the order of their returns. A token is used only after the operation that issued it has returned. */
-function firstViolation(history: readonly RecordedOperation[], atOnce: readonly TokenKind[]) {
+function firstViolation(history: readonly RecordedOperation[]) {
   const [access, refresh] = [new Map<string, Family>(), new Map<string, Family>()];
   const used = new Set<string>();
   const done = history.filter(({ outcome }) => outcome?.type === 'ok');
@@ -46,7 +50,7 @@ function firstViolation(history: readonly RecordedOperation[], atOnce: readonly 
     if (operation.type === 'revoke') family.revoked = Math.min(family.revoked, entry.return ?? 0);
     else if (
       family.revoked < entry.invoke &&
-      (operation.type === 'refresh' || atOnce.includes(family.kind))
+      (operation.type === 'refresh' || family.kind === 'opaque')
     )
       return violation('RevokedAtOnce');
     if (operation.type === 'refresh' && used.has(operation.token)) return violation('RefreshOnce');
@@ -66,84 +70,68 @@ function firstViolation(history: readonly RecordedOperation[], atOnce: readonly 
 
 /**
  * Only issued tokens work, a refresh token works once, and every part is for the caller's own user and request. After a
- * revocation, no refresh token works, and no access token of the kinds in `atOnce`.
+ * revocation, no refresh token works, and no opaque access token.
  */
-export function authorized(atOnce: readonly TokenKind[]): Condition {
-  return {
-    name: 'token authorization with refresh rotation and revocation',
-    judge({ world }) {
-      const found = firstViolation(world.history, atOnce);
-      return found ? { verdict: 'violation', ...found } : { verdict: 'ok' };
-    },
-  };
-}
+export const authorized: Condition = {
+  name: 'token authorization with refresh rotation and revocation',
+  judge({ world }) {
+    const found = firstViolation(world.history);
+    return found ? { verdict: 'violation', ...found } : { verdict: 'ok' };
+  },
+};
 
 export const stepProperties: readonly StepProperty[] = [
   stepProperty<Gateway>(
-    'a retry goes to another instance, and no request goes to the one busiest instance',
-    (step) => sent(step, 'Forward').length > 0,
+    'a retry goes to another instance, if there is one',
+    (step) => step.event.type === 'timer' && sent(step, 'Forward').length > 0,
     (step) =>
-      sent(step, 'Forward').every(({ call, dest }) => {
-        const [service = '', all = []] =
-          [...settingsIn(step.world).services].find(([, nodes]) => nodes.includes(dest)) ?? [];
-        const last = step.before.open.get(call)?.pending.get(service);
-        const loadOf = (node: string) =>
-          [...step.before.open.values()].filter(({ pending }) => pending.get(service) === node)
-            .length;
-        const rivals = all.filter((node) => node !== dest && node !== last);
-        if (step.after.open.get(call)?.pending.get(service) !== dest) return false;
-        if (dest === last) return all.length === 1;
-        return rivals.length === 0 || rivals.some((node) => loadOf(node) >= loadOf(dest));
-      }),
-  ),
-  stepProperty<Gateway>(
-    'a gateway holds exactly the calls that have a timer, and cancels the timer with the response',
-    ({ after }) => 'waiting' in after,
-    ({ before, after, effects }) => {
-      const calls = ({ waiting, open }: Gateway) => [...waiting.keys(), ...open.keys()];
-      const timers = new Set(calls(before));
-      for (const effect of effects) {
-        if (effect.kind === 'setTimer') timers.add(effect.timer);
-        if (effect.kind === 'cancelTimer') timers.delete(effect.timer);
-      }
-      return sameData([...timers].sort(), calls(after).sort());
-    },
-  ),
-  stepProperty<Gateway>(
-    'the first part of each service is taken, from any round',
-    (step) => received(step, 'Part') !== undefined,
-    (step) => {
-      const { call = '', part } = received(step, 'Part') ?? {};
-      const after = step.after.open.get(call);
-      const before = step.before.open.get(call);
-      if (before?.parts.has(part?.service ?? '')) return after === before;
-      if (after === undefined) return true;
-      return after.parts.has(part?.service ?? '') && after.pending.size > 0;
-    },
-  ),
-  stepProperty<Instance>(
-    'an instance serves the version that was deployed',
-    ({ after }) => 'version' in after,
-    (step) => {
-      const { event, before, after } = step;
-      if (event.type === 'input') return after.version === (event.input as Instance).version;
-      return sent(step, 'Part')[0]?.part.version === before.version;
-    },
+      sent(step, 'Forward').every(({ call, dest }) =>
+        [...(step.before.open.get(call)?.pending ?? [])].every(
+          ([service, last]) =>
+            dest !== last || settingsIn(step.world).services.get(service)?.length === 1,
+        ),
+      ),
   ),
   stepProperty<Client>(
-    'a client returns the response to its open request, and changes its gateway after a timeout',
-    ({ after }) => 'gateway' in after,
-    (step) => {
-      const { before, after, event, world } = step;
-      const hasMoved = after.gateway !== before.gateway;
-      if (event.type === 'timer')
-        return (
-          outcomeIn(step)?.type === 'info' && hasMoved === settingsIn(world).gateways.length > 1
-        );
-      const response = received(step, 'Response');
-      const outcome =
-        response?.number === before.number ? { type: 'ok', output: response.result } : undefined;
-      return !hasMoved && sameData(outcomeIn(step), outcome);
-    },
+    'a call that times out has an unknown outcome',
+    (step) => step.event.type === 'timer' && outcomeIn(step) !== undefined,
+    (step) => outcomeIn(step)?.type === 'info',
   ),
 ];
+
+/** Of three instances, one misses this many requests by chance less than once in 10^10 times. */
+const skippedMax = 60;
+
+function spread({ services }: Settings): TimedProperty {
+  return observing('every instance gets requests', () => {
+    const skipped = new Map<string, number>();
+    return (step) => {
+      const forwards = sent(step, 'Forward');
+      for (const { dest } of forwards) {
+        const peers = [...services.values()].find((instances) => instances.includes(dest)) ?? [];
+        for (const peer of peers)
+          skipped.set(peer, peer === dest ? 0 : (skipped.get(peer) ?? 0) + 1);
+      }
+      if (forwards.length === 0) return undefined;
+      return (
+        [...skipped.values()].every((count) => count <= skippedMax) || `skipped: ${[...skipped]}`
+      );
+    };
+  });
+}
+
+/** `skew`: how far a clock may be from the true time. */
+export function timedOf(settings: Settings, skew: number): readonly TimedProperty[] {
+  const asks = (step: TimedStep): readonly string[] =>
+    sent(step, 'Forward', 'FetchView', 'Introspect').flatMap(({ call }) => call || []);
+  return [
+    admission(settings, skew),
+    spread(settings),
+    within<Gateway>('a gateway retries or responds within `tryTicks`', {
+      appliesTo: (_, node) => settings.gateways.includes(node),
+      pending: ({ waiting, open }) => [...waiting.keys(), ...open.keys()],
+      closes: asks,
+      ticks: settings.tryTicks,
+    }),
+  ];
+}

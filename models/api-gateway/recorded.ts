@@ -7,4 +7,20 @@ export const recorded = {
     "MCComposition.cfg": [841, 2959, 11],
     "MCCompositionVersions.cfg": [1465, 4217, 9],
   },
+  costs: {
+    "messagesPerOperation": 4.05,
+    "messagesPerOperationWithFault": 3.61,
+    "bytesPerOperation": 885,
+    "bytesPerOperationWithFault": 726,
+    "messagesPerTickInOutage": 0.421,
+  },
+  mutants: {
+    "the header of a token chooses the algorithm": 3,
+    "the reuse of a refresh token is not detected": 4,
+    "a gateway uses a view of any age": 2,
+    "the old signing key is removed before its last token expires": 3,
+    "the gateway retries a POST": 4,
+    "a response lacks a required part": 9,
+    "the audience of a token is not checked": "soak",
+  },
 };

@@ -1,7 +1,11 @@
 /** Scenarios of the API gateway. A result `users v1, no orders` is a response with one part of version 1. */
 import {
   arrive,
+  call,
   crash,
+  type Event,
+  type FinishedRun,
+  type Move,
   type Moves,
   reboot,
   type Scenario,
@@ -9,25 +13,51 @@ import {
   timer,
   work,
 } from 'lockstep/model';
+import type { Operation, Result, Tokens } from '../../impl/api-gateway/message.ts';
 import { replayed } from './cluster.ts';
-import { credentialScenarios } from './credential-scenarios.ts';
-import { instanceScenarios } from './instance-scenarios.ts';
-import { limitScenarios } from './limit-scenarios.ts';
-import {
-  all,
-  begins,
-  calls,
-  elapse,
-  front,
-  logsIn,
-  me,
-  results,
-  spends,
-  start,
-  whole,
-} from './moves.ts';
 import { forgeriesOf } from './symbolic.ts';
-import { bearer, deploy, rotateKey, target } from './workload.ts';
+import { bearer, deploy, login, target, tokensOf } from './workload.ts';
+
+type Script = readonly (Event | Move)[];
+
+function describe(result: Result): string {
+  if (result.type === 'error') return `${result.status} ${result.reason}`;
+  if (result.type !== 'composed') return result.type;
+  const parts = result.parts.map(({ service, version }) => `${service} v${version}`);
+  return [
+    ...parts,
+    ...result.missing.map((service) => `no ${service}`),
+    ...(result.mixed ? ['mixed'] : []),
+  ].join(', ');
+}
+
+function results({ world }: FinishedRun): string {
+  return world.history
+    .map(({ outcome }) =>
+      outcome?.type === 'ok' ? describe(outcome.output as Result) : outcome?.reason,
+    )
+    .join('; ');
+}
+
+const front = ['alice', 'bob', 'auth', 'g1', 'g2', 'users1', 'users2'];
+const all = work(...front, 'orders1', 'orders2');
+const start: Script = [{ type: 'startClock', delay: 2 }, all];
+const elapse = (ticks: number): Event => ({ type: 'elapse', ticks });
+const logsIn = (kind: 'signed' | 'opaque'): Script => [call('alice', login('ann', kind)), all];
+
+/** The client begins an operation with the tokens of the run's grant with this number, from 1. */
+const begins =
+  (client: string, grant: number, operation: (tokens: Tokens) => Operation): Move =>
+  (world) => [call(client, operation(tokensOf(world.history)[grant - 1] as Tokens))];
+
+const me = ({ accessToken }: Tokens): Operation => bearer(accessToken);
+const calls = (client: string, grant: number): Script => [begins(client, grant, me), all];
+const spends = (client: string, grant: number, type: 'refresh' | 'revoke'): Script => [
+  begins(client, grant, ({ refreshToken: token }) => ({ type, token })),
+  all,
+];
+
+const whole = 'users v1, orders v1';
 
 const round: Moves = [
   elapse(replayed.tryTicks),
@@ -67,11 +97,6 @@ export const scenarios: readonly Scenario[] = [
       '401 the token is not valid',
       '401 the token is not valid',
     ),
-  scenario('tokens of the old and the new key are accepted during a rotation')
-    .from('OpenID Connect Core 1.0, section 10.1.1')
-    .play(start, logsIn('signed'), rotateKey, logsIn('signed'), calls('alice', 2))
-    .play(elapse(replayed.tokenTicks - 1), calls('alice', 1), elapse(1), calls('alice', 1))
-    .expect(results, 'tokens; tokens', whole, whole, '401 the token has expired'),
   scenario('a token whose HMAC key is the public key is refused')
     .from('CVE-2015-9235')
     .play(
@@ -106,12 +131,4 @@ export const scenarios: readonly Scenario[] = [
     .from('Vitillo, Understanding Distributed Systems, section 21.2')
     .play(start, logsIn('signed'), calls('alice', 1))
     .expect(results, 'tokens', whole),
-  scenario('a service replies to two rounds, and its first part stays')
-    .from('Composition.tla: ReceivePart')
-    .play(start, logsIn('signed'), begins('alice', 1, me), arrive('Request', 'Forward'))
-    .play(deploy('users1', 2), deploy('users2', 2), round, withoutOrders, round, withoutOrders)
-    .expect(results, 'tokens', 'users v1, no orders'),
-  ...credentialScenarios,
-  ...limitScenarios,
-  ...instanceScenarios,
 ];

@@ -9,15 +9,14 @@ import {
   type Protocol,
   type World,
 } from 'lockstep/model';
-import { apiGateway } from '../../impl/api-gateway/api-gateway.ts';
 import type { Message, Operation, TokenKind } from '../../impl/api-gateway/message.ts';
 import type { Settings } from '../../impl/api-gateway/options.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
 import { withoutEffects } from '../lib/rewritten-effects.ts';
 import {
+  build,
   clusterOf,
   drawSetting,
-  registered,
   replayed,
   settingsFor,
   skewMax,
@@ -25,8 +24,8 @@ import {
 } from './cluster.ts';
 import { compositionMapping } from './composition-mapping.ts';
 import { realTime, tokensIn } from './mapping.ts';
+import { timedOf } from './properties.ts';
 import { grantOf } from './symbolic.ts';
-import { timedOf } from './timed.ts';
 import { deploy, login, rotateKey, signed, target } from './workload.ts';
 
 export const settings = defineSettings({
@@ -35,7 +34,7 @@ export const settings = defineSettings({
   scope(drawn) {
     const own = settingsFor(drawn);
     return {
-      protocol: registered(own),
+      protocol: build(own),
       timed: timedOf(own, skewMax),
       constants: {
         Gateway: new Set(own.gateways),
@@ -63,7 +62,7 @@ const messageIn = (effect: Effect) =>
 
 /** The server takes operations as inputs, and sends only tokens, so request numbers and refusals do not multiply the states. */
 function withDirectOperations(own: Settings): Protocol {
-  const protocol = apiGateway(own);
+  const protocol = build(own);
   const program = protocol.program('auth');
   const direct: typeof program.input = (state, operation, now) =>
     operation.type === 'rotateKey'
@@ -77,12 +76,12 @@ function withDirectOperations(own: Settings): Protocol {
     const message = messageIn(effect);
     return message?.type === 'Response' && message.result.type !== 'tokens';
   });
-  return registered(own, {
+  return {
     ...protocol,
     program: (node) => (node === 'auth' ? auth : protocol.program(node)),
     validateInput: (given, node) =>
       node === 'auth' ? undefined : protocol.validateInput?.(given, node),
-  });
+  };
 }
 
 interface SessionBounds {
@@ -126,7 +125,7 @@ export function sessionScope(config: string, bounds: SessionBounds) {
 /** One call with an API key, which needs no view. It has either two rounds and a crash, or two versions. */
 export function compositionScope(options: World['options'], variant: 'Retry' | 'Versions') {
   const own = { ...small, triesMax: variant === 'Retry' ? 2 : 1 };
-  const protocol = apiGateway(own);
+  const protocol = build(own);
   const client = withoutEffects(protocol.program('alice'), ({ kind }) => kind === 'setTimer');
   const gateway = withoutEffects(
     protocol.program('g1'),
@@ -141,10 +140,10 @@ export function compositionScope(options: World['options'], variant: 'Retry' | '
   return {
     config: `MCCompositionRefine${variant}.cfg`,
     mapping: compositionMapping,
-    protocol: registered(own, {
+    protocol: {
       ...protocol,
-      program: (node) => ({ g1: gateway, alice: client })[node] ?? protocol.program(node),
-    }),
+      program: (node: string) => ({ g1: gateway, alice: client })[node] ?? protocol.program(node),
+    },
     options,
     workload,
     faults: ['reordering', 'crash'],

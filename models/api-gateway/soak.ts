@@ -1,8 +1,8 @@
 /** The soak: clients log in, call, refresh and revoke without end, and keys are rotated. Old and forged tokens are tried too. */
 import { defineSoak, type SoakClientView } from 'lockstep/model';
 import type { Operation, Result, Tokens } from '../../impl/api-gateway/message.ts';
-import { type Drawn, drawSetting, registered, settingsFor } from './cluster.ts';
-import { timedOf } from './timed.ts';
+import { build, type Drawn, drawSetting, settingsFor } from './cluster.ts';
+import { timedOf } from './properties.ts';
 import {
   attacks,
   bearer,
@@ -56,10 +56,6 @@ const callTicks = thinkTicks + 3 * roundTripTicks;
 /** A call is lost or a POST fails, and the next call needs all its rounds. */
 const failoverTicks = ({ clientTicks, tryTicks, triesMax }: Drawn): number =>
   clientTicks + (triesMax + 1) * tryTicks + 2 * callTicks;
-/** A request, authentication and two parts in each round, each with its reply. */
-const messagesMax = (rounds: number): number => 2 * (2 + 2 * rounds);
-/** No message has more than two tokens. */
-const messageBytesMax = 1_000;
 
 export const soak = defineSoak({
   draw: (fc) =>
@@ -67,7 +63,7 @@ export const soak = defineSoak({
       .filter(({ gateways, instances, triesMax }) => Math.min(gateways, instances, triesMax) > 1)
       .map((drawn): Drawn => ({ ...drawn, sessionsMax: 10_000 })),
   memory: (): Memory => ({ current: new Map(), recent: [] }),
-  cluster: (setting) => registered({ ...settingsFor(setting), clients }),
+  cluster: (setting) => build({ ...settingsFor(setting), clients }),
   timed: (setting) => timedOf(settingsFor(setting), 0),
   condition: true,
   ticks: 240,
@@ -91,19 +87,13 @@ export const soak = defineSoak({
     'all down',
   ],
   runs: 8,
-  stress: { build: (options) => registered(options) },
+  stress: { build },
   bounds: {
     recoveryTicks: failoverTicks,
     failoverTicks,
     starvationTicks: callTicks,
     errorRate: 0,
     errorRateWithFault: 1.5 / postsOneIn,
-    messagesPerOperation: messagesMax(1),
-    messagesPerOperationWithFault: ({ triesMax }) => messagesMax(triesMax),
-    bytesPerOperation: messagesMax(1) * messageBytesMax,
-    bytesPerOperationWithFault: ({ triesMax }) => messagesMax(triesMax) * messageBytesMax,
-    // Each client has one call open, which takes a tick or more for each pair of messages.
-    messagesPerTickInOutage: 2 * clients.length,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

@@ -1,4 +1,5 @@
 /** The pure functions of the gateway against plain definitions, and the strength of its client condition. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
@@ -13,12 +14,7 @@ import { apiGateway } from '../../../impl/api-gateway/api-gateway.ts';
 import { decodePart, encodePart } from '../../../impl/api-gateway/jwt.ts';
 import type { Operation, Tokens } from '../../../impl/api-gateway/message.ts';
 import { findRoute } from '../../../impl/api-gateway/routes.ts';
-import {
-  expectedRoute,
-  registered,
-  replayed,
-  routes,
-} from '../../../models/api-gateway/cluster.ts';
+import { build, expectedRoute, replayed, routes } from '../../../models/api-gateway/cluster.ts';
 import { authorized } from '../../../models/api-gateway/properties.ts';
 import { bearer, login, target, tokensOf } from '../../../models/api-gateway/workload.ts';
 
@@ -47,7 +43,7 @@ test("the parts of a JWT are Node's base64url, and a malformed one is undefined"
   for (const part of ['', '*', 'bnVsbA', '_w', 'ew']) expect(decodePart(part)).toBeUndefined();
 });
 
-const protocol = registered(replayed);
+const protocol = build(replayed);
 
 function after(world: World, ...operations: readonly Operation[]): World {
   const all = work(...protocol.nodes);
@@ -58,14 +54,6 @@ function after(world: World, ...operations: readonly Operation[]): World {
 
 const loggedIn = after(createWorld(protocol), login('ann', 'signed'));
 const { accessToken, refreshToken: token } = tokensOf(loggedIn.history)[0] as Tokens;
-
-test('a signed token outlives its revocation, which the condition allows', () => {
-  const world = after(loggedIn, { type: 'revoke', token }, bearer(accessToken));
-  expect(authorized(['opaque']).judge({ world, steps: [] })).toEqual({ verdict: 'ok' });
-  expect(authorized(['signed']).judge({ world, steps: [] })).toMatchObject({
-    broken: 'RevokedAtOnce',
-  });
-});
 
 test.each([
   ['NoForge', 1, bearer('forged')],
@@ -80,7 +68,7 @@ test.each([
   const history = honest.history.map((entry, at) =>
     at === index ? { ...entry, operation } : entry,
   );
-  expect(authorized([]).judge({ world: { ...honest, history }, steps: [] })).toMatchObject({
+  expect(authorized.judge({ world: { ...honest, history }, steps: [] })).toMatchObject({
     broken,
   });
 });

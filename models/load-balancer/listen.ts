@@ -1,5 +1,5 @@
 /** The HTTP API of `lockstep run load-balancer --listen`. A response names the backend that has done the work. */
-import type { HttpRoute, ListenScope, NodeId } from 'lockstep/model';
+import { type HttpRoute, type ListenScope, type NodeId, withSetup } from 'lockstep/model';
 import { loadBalancer } from '../../impl/load-balancer/load-balancer.ts';
 import type { Request } from '../../impl/load-balancer/message.ts';
 import { replayed } from './scopes.ts';
@@ -43,12 +43,15 @@ function routeOf(method: 'GET' | 'POST', summary: string): HttpRoute {
 
 export const listen: ListenScope = {
   protocol: ({ clients, secret, cryptography }) =>
-    loadBalancer({
-      ...setting,
-      clients: [...setting.clients, ...clients],
-      queueMax: clients.length,
-      seed: cryptography.hmac(secret, 'choice of backends'),
-    }),
+    withSetup(
+      loadBalancer({
+        ...setting,
+        clients: [...setting.clients, ...clients],
+        queueMax: clients.length,
+        seed: cryptography.hmac(secret, 'choice of backends'),
+      }),
+      replayed,
+    ),
   adapter: {
     type: 'http',
     routes: [

@@ -1,5 +1,6 @@
 /** The load balancer: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type LinkAssumption, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { served } from './condition.ts';
 import { deregistering, deregistrationMapping } from './deregistration-mapping.ts';
@@ -7,18 +8,10 @@ import { lesson } from './lesson.ts';
 import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepPropertiesOf, timedOf } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
-import {
-  checked,
-  leaving,
-  leavingTwo,
-  replayed,
-  retried,
-  settingOf,
-  threeBalancers,
-} from './scopes.ts';
+import { checked, leaving, leavingTwo, replayed, retried, threeBalancers } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { viewsMapping } from './views-mapping.ts';
@@ -67,6 +60,15 @@ export const model = defineModel({
     'MCHerd.cfg',
     { file: 'MCLoadBalancerDebugDrained.cfg', expect: { violation: 'DebugDrained', states: 6 } },
     { file: 'MCLoadBalancerDebugDoneLate.cfg', expect: { violation: 'DebugDoneLate', states: 4 } },
+    ...brokenConfigs({
+      'MCLoadBalancerBrokenDeepCheck.cfg': 'FailOpenInv',
+      'MCLoadBalancerBrokenAtWork.cfg': 'DrainLosesNothingInv',
+      'MCHerdBrokenBestOfAll.cfg': 'NoHerdInv',
+      'MCLoadBalancerBrokenToldOnce.cfg': 'RemovalEndsProp',
+      'MCLoadBalancerBrokenOneError.cfg': 'HealthyEventuallyUsedProp',
+      'MCBackendViewsBrokenCookie.cfg': 'StickyUntilUnhealthyInv',
+      'MCDeregistrationBrokenWaits.cfg': 'RemovalEndsProp',
+    }),
   ],
   mapping,
   mappings: [{ mapping: viewsMapping, config: 'MCBackendViewsReplay.cfg' }],
@@ -133,9 +135,7 @@ export const model = defineModel({
     },
   ],
   condition: served,
-  invariants,
-  stepProperties: stepPropertiesOf(({ world }) => settingOf(world)),
-  timed: timedOf(replayed.setting),
+  checks,
   messageChecks: {},
   fairness: {
     retransmits: true,

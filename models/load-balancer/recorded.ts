@@ -12,4 +12,21 @@ export const recorded = {
     "MCBackendViewsCounters.cfg": [126, 1441, 12],
     "MCHerd.cfg": [215, 858, 7],
   },
+  costs: {
+    "messagesPerOperation": 5.68,
+    "messagesPerOperationWithFault": 5.2,
+    "bytesPerOperation": 304,
+    "bytesPerOperationWithFault": 286,
+    "messagesPerTickInOutage": 0.245,
+    "messagesPerTickAtRest": 0.32,
+  },
+  mutants: {
+    "there is no fail-open": 3,
+    "a backend is removed before all balancers know": 1,
+    "a backend that fails requests is never ejected": 17,
+    "a busy backend fails its health check": 1,
+    "a request that is not idempotent is retried": 2,
+    "a timeout is reported as a failure": 2,
+    "a balancer forgets the membership in a crash": 1,
+  },
 };

@@ -1,5 +1,12 @@
 /** The clusters that are checked, and how mappings and properties read their nodes. */
-import type { NodeId, Protocol, World } from 'lockstep/model';
+import {
+  type NodeId,
+  nodeNames,
+  type Protocol,
+  setupOf,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import type { Backend } from '../../impl/load-balancer/backend.ts';
 import type { Balancer } from '../../impl/load-balancer/balancer.ts';
 import { loadBalancer } from '../../impl/load-balancer/load-balancer.ts';
@@ -22,41 +29,30 @@ const usual: Limits = {
   queueMax: 2,
 };
 
-/** `o3`, `a1`: a request's name says whether it is sent once, or may be retried. */
-const named = (kind: 'o' | 'a', count: number) =>
-  Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
-
-interface Scope {
+export interface Setup {
   readonly setting: Setting;
-  readonly protocol: Protocol;
-  /** As `Once` and `Again` in the .cfg of the scope. */
+  /** As `Once` and `Again` in the .cfg of the scope: `o3` is sent once, and `a1` may be retried. */
   readonly requests: readonly string[];
 }
-
-const scopes = new WeakMap<Protocol, Scope>();
 
 export function scope(
   parties: { readonly clients: readonly NodeId[]; readonly l: number; readonly b: number },
   requests: { readonly once: number; readonly again: number },
   limits: Partial<Limits> = {},
-): Scope {
-  const names = (kind: string, count: number) =>
-    Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
+): Setup & { readonly protocol: Protocol } {
   const setting = {
     clients: parties.clients,
-    balancers: names('l', parties.l),
-    backends: names('b', parties.b),
+    balancers: nodeNames('l', parties.l),
+    backends: nodeNames('b', parties.b),
     seed: 'no client knows it',
     ...usual,
     ...limits,
   };
-  const made = {
+  const setup = {
     setting,
-    protocol: loadBalancer(setting),
-    requests: [...named('o', requests.once), ...named('a', requests.again)],
+    requests: [...nodeNames('o', requests.once), ...nodeNames('a', requests.again)],
   };
-  scopes.set(made.protocol, made);
-  return made;
+  return { ...setup, protocol: withSetup(loadBalancer(setting), setup) };
 }
 
 export const replayed = scope(
@@ -78,9 +74,8 @@ export const leavingTwo = scope({ clients: ['alice'], l: 2, b: 1 }, { once: 1, a
 export const threeBalancers = scope({ clients: [], l: 3, b: 1 }, { once: 0, again: 0 }, quiet);
 export const checked = scope({ clients: [], l: 1, b: 2 }, { once: 0, again: 0 }, { coldMax: 0 });
 
-const scopeOf = ({ protocol }: World): Scope => scopes.get(protocol) ?? replayed;
-export const requestsOf = (world: World): readonly string[] => scopeOf(world).requests;
-export const settingOf = (world: World): Setting => scopeOf(world).setting;
+export const requestsOf = (world: World): readonly string[] => setupOf<Setup>(world).requests;
+export const settingOf = (world: World): Setting => setupOf<Setup>(world).setting;
 
 export const balancersIn = (world: World): readonly NodeId[] => settingOf(world).balancers;
 export const backendsIn = (world: World): readonly NodeId[] => settingOf(world).backends;

@@ -1,6 +1,5 @@
 /** The settings that random histories draw. Limits that are constants of the specifications come in a few combinations. */
 import { defineSettings } from 'lockstep/model';
-import { timedOf } from './properties.ts';
 import { scope } from './scopes.ts';
 
 export const settings = defineSettings({
@@ -35,7 +34,6 @@ export const settings = defineSettings({
     );
     return {
       protocol,
-      timed: timedOf(setting),
       survives: [['b2']],
       constants: {
         Balancer: new Set(setting.balancers),

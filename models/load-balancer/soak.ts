@@ -6,12 +6,12 @@ import {
   type NodeId,
   nodeNames,
   type SoakView,
+  withSetup,
 } from 'lockstep/model';
 import type { Backend, Health } from '../../impl/load-balancer/backend.ts';
 import type { Balancer } from '../../impl/load-balancer/balancer.ts';
 import { loadBalancer } from '../../impl/load-balancer/load-balancer.ts';
 import { leaves, type Request, ticks } from '../../impl/load-balancer/message.ts';
-import { stepPropertiesOf, timedOf } from './properties.ts';
 import { comeBack, deregister, fails, leave } from './workload.ts';
 
 const clients = ['alice', 'bob', 'carol'];
@@ -89,8 +89,6 @@ const callTicks = 4 + clients.length * ticks.work + 2;
 /** One repetition of the announcement, its round trip, and the work in the queue. */
 const removalTicks = limits.tellTicks + callTicks + operatorTicks;
 
-const messageBytes = 120;
-
 export const soak = defineSoak<Setting, Memory>({
   draw: (fc) =>
     fc.record({
@@ -100,7 +98,8 @@ export const soak = defineSoak<Setting, Memory>({
       choices: fc.constantFrom(1, 2),
     }),
   memory: () => ({ dead: undefined, removedAt: 0 }),
-  cluster: (drawn) => loadBalancer(optionsOf(drawn)),
+  cluster: (drawn) =>
+    withSetup(loadBalancer(optionsOf(drawn)), { setting: optionsOf(drawn), requests: [] }),
   servers: ({ backends }) => nodeNames('b', backends),
   load(view): Request {
     const { random, sequence, memory } = view;
@@ -125,8 +124,6 @@ export const soak = defineSoak<Setting, Memory>({
   recoversFrom: ['network outage'],
   runs: 7,
   settleTicks: ejectionsMax * ticks.ejection,
-  stepProperties: (drawn) => stepPropertiesOf(() => optionsOf(drawn)),
-  timed: (drawn) => timedOf(optionsOf(drawn)),
   checks: [
     {
       name: 'a removal ends, also while a deregistered balancer is down',
@@ -168,22 +165,6 @@ export const soak = defineSoak<Setting, Memory>({
         (1.5 * lost) / (lost + (clients.length * (ticks.ejection - ticks.attempt)) / callTicks)
       );
     },
-    // Four for the request, and its share of the health checks and announcements.
-    messagesPerOperation: 7,
-    // A retry adds two, and a client that waits for a timeout leaves its share of the checks to the others.
-    messagesPerOperationWithFault: 6 + 2 + 4,
-    // No message has more than a few short fields.
-    bytesPerOperation: 6 * messageBytes,
-    bytesPerOperationWithFault: 12 * messageBytes,
-    // Health checks, the announcement of one backend, and for each client a call and its attempts. The factor
-    // allows for a part of one more period.
-    messagesPerTickInOutage: ({ backends }) =>
-      1.25 *
-      ((balancers.length * backends) / limits.checkTicks +
-        balancers.length / limits.tellTicks +
-        (clients.length * (1 + limits.triesMax)) / ticks.attempt),
-    messagesPerTickAtRest: ({ backends }) =>
-      (2 * balancers.length * backends * 1.25) / limits.checkTicks,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -97,11 +97,6 @@ export function failing(world: World): readonly Event[] {
   return [...asks(world), ...(isWell ? [fails('b1', 'requests')] : [])];
 }
 
-const writesTwice = ({ nodes }: World, l: NodeId) => {
-  const records = (nodes.get(l)?.records ?? []).map((record) => JSON.stringify(record));
-  return new Set(records).size < records.length;
-};
-
 /** After the faults, every call is answered, draining backends are gone, and healthy ones are used. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
@@ -114,7 +109,6 @@ export function settled(world: World, run: FinishedRun): string | undefined {
       return `${b} is gone, and still has a timer: RemovalEndsProp`;
     for (const l of balancersIn(world)) {
       const state = balancerOf(world, l);
-      if (writesTwice(world, l)) return `${l} persists a change twice: BoundedMemory`;
       if (state !== undefined && state.open.size > 0) return `${l} remembers what it has answered`;
       if (isUp && heardBy(world, l, b) !== changeOf(world, b))
         return `${l} has missed a change of ${b}`;

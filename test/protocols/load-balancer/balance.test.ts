@@ -1,4 +1,5 @@
 /** How evenly balancers share the load, in figures: the ones in specs/load-balancer/README.md. Seeded, on a virtual clock. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Backend, BackendInput } from '../../../impl/load-balancer/backend.ts';
@@ -107,4 +108,11 @@ test('samples are uniform over pairs, as Herd.tla assumes', () => {
   // Of the six pairs, the backends win three, two, one and none.
   const wins = four.map((backend) => chosen.filter((one) => one === backend).length / 200);
   expect(wins.map((share) => Math.round(share * 2) / 2)).toEqual([3, 2, 1, 0]);
+});
+
+test.each([
+  [{ ticks: { attempt: 0 } }, 'attempt'],
+  [{ weights: new Map([['b1', 0]]) }, 'weight'],
+])('the limits %o are refused', (limits, cause) => {
+  expect(() => measure(1, limits)).toThrow(cause);
 });

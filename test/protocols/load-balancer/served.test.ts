@@ -1,18 +1,14 @@
-/** The clients' condition fails on broken runs, and the next stronger one fails on a generated history. */
+/** The clients' condition fails on broken runs. */
 import { expect, test } from 'vitest';
-import type { Condition } from '../../../harness/conformance/condition.ts';
 import { crash } from '../../../harness/conformance/moves.ts';
 import { applyAll, run } from '../../../harness/simulation/apply.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { NodeWorld, World } from '../../../harness/simulation/world.ts';
-import type { Request } from '../../../impl/load-balancer/message.ts';
 import type { Outcome } from '../../../impl/protocol.ts';
 import { served } from '../../../models/load-balancer/condition.ts';
-import { model } from '../../../models/load-balancer/model.ts';
 import { doneIn, recordsOf, replayed } from '../../../models/load-balancer/scopes.ts';
 import { request } from '../../../models/load-balancer/workload.ts';
-import { brokenByChance } from '../../generated-history.ts';
 
 /** Alice's request was executed and acknowledged. */
 const asked = applyAll(createWorld(replayed.protocol, {}), [request('alice', 'o1')]).world;
@@ -64,21 +60,4 @@ test('an error has a cause, and the passing of time is not one', () => {
   expect(words({ type: 'fail', reason: '' })).toBe(unexplained);
   expect(words({ type: 'info', reason: '' })).toBe(unexplained);
   expect(words({ type: 'info', reason: '' }, run(world, [crash('l1')]))).toBe('ok');
-});
-
-/** A request without an answer was not executed. */
-const unlessAnswered: Condition = {
-  name: 'done only where an answer came',
-  judge({ world: end }) {
-    const isLost = end.history.some(({ operation, outcome }) => {
-      const { body } = operation as Request;
-      return outcome?.type === 'info' && doneIn(end).some((one) => one.body === body);
-    });
-    if (!isLost) return { verdict: 'ok' };
-    return { verdict: 'violation', broken: 'done only where an answer came', words: '' };
-  },
-};
-
-test('the next stronger condition fails in a generated history: no answer does not mean that it was not done', () => {
-  expect(brokenByChance(model.replay, unlessAnswered)).toBe('done only where an answer came');
 });

@@ -1,18 +1,16 @@
 /** A cache with leases: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, freeClients, usualFaults } from 'lockstep/model';
-import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { daemonMapping } from './daemon-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { cache, database } from './nodes.ts';
-import { invariants, stepProperties } from './properties.ts';
+import { build, cache, database } from './nodes.ts';
+import { checks, delayTicks, regularRegister } from './properties.ts';
 import { recorded } from './recorded.ts';
-import { regularRegister } from './regular-register.ts';
 import { scenarios } from './scenarios.ts';
 import { keysOf, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { delayTicks, documented, timedOf } from './timed.ts';
 import { timerMapping } from './timer-mapping.ts';
 import { anything, each, get, put, settled } from './workload.ts';
 
@@ -40,15 +38,18 @@ export const model = defineModel({
     { file: 'MCLeaseCacheDebugTooLate.cfg', expect: { violation: 'DebugTooLate', states: 5 } },
     'MCInvalidationDaemon.cfg',
     'MCDaemonTimer.cfg',
+    ...brokenConfigs({
+      'MCLeaseCacheBrokenValueOnly.cfg': 'BoundedStaleInv',
+      'MCLeaseCacheBrokenFirst.cfg': 'NoStaleForeverProp',
+      'MCLeaseCacheBrokenSetting.cfg': 'BoundedStaleInv',
+    }),
   ],
   mapping,
   mappings: [
     { mapping: daemonMapping(keysOf), config: 'MCInvalidationDaemonReplay.cfg' },
     { mapping: timerMapping, config: 'MCDaemonTimerReplay.cfg' },
   ],
-  invariants,
-  stepProperties,
-  timed: timedOf(documented),
+  checks,
   soak,
   messageChecks: {},
   fairness: {
@@ -61,7 +62,7 @@ export const model = defineModel({
   },
   replay: {
     config: 'MCLeaseCacheReplay.cfg',
-    protocol: leaseCache({ ...trio, capacity: 2, numbersAtOnce: 2 }),
+    protocol: build({ ...trio, capacity: 2, numbersAtOnce: 2 }),
     options: { network: 'copies' },
     workload: (world) => anything(world),
     faults: usualFaults,
@@ -76,21 +77,21 @@ export const model = defineModel({
   refine: {
     ...refined,
     config: 'MCLeaseCacheRefine.cfg',
-    protocol: leaseCache({ ...pair, leasesMax: 1 }),
+    protocol: build({ ...pair, leasesMax: 1 }),
     workload: each(get('alice'), put('bob', 'new')),
   },
   refineAlso: [
     {
       ...refined,
       config: 'MCLeaseCacheRefineLarge.cfg',
-      protocol: leaseCache({ ...pair, leasesMax: 2 }),
+      protocol: build({ ...pair, leasesMax: 2 }),
       workload: each(get('alice'), put('bob', 'new')),
     },
     {
       ...refined,
       config: 'MCLeaseCacheRefineReaders.cfg',
       // The second lease needs a restart, so its token must differ from the first by the number of starts.
-      protocol: leaseCache({ ...pair, leasesMax: 1 }),
+      protocol: build({ ...pair, leasesMax: 1 }),
       workload: each(get('alice'), get('bob')),
       faults: ['crash'],
       crashable: [cache],
@@ -100,7 +101,7 @@ export const model = defineModel({
       ...refined,
       config: 'MCInvalidationDaemonRefine.cfg',
       mapping: daemonMapping(() => ['x']),
-      protocol: leaseCache({ ...pair, clients: ['alice'] }),
+      protocol: build({ ...pair, clients: ['alice'] }),
       workload: (world) => freeClients(world, 2).map((one) => put(one, `${world.history.length}`)),
       faults: ['crash'],
       crashable: [database],
@@ -108,7 +109,7 @@ export const model = defineModel({
     },
   ],
   run: {
-    protocol: () => leaseCache({ ...trio, capacity: 10_000 }),
+    protocol: () => build({ ...trio, capacity: 10_000 }),
     workload: (world) => anything(world, Number.POSITIVE_INFINITY),
   },
   condition: regularRegister,

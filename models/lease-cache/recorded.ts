@@ -6,4 +6,19 @@ export const recorded = {
     "MCInvalidationDaemon.cfg": [144, 697, 11],
     "MCDaemonTimer.cfg": [54, 300, 9],
   },
+  costs: {
+    "messagesPerOperationWithFault": 4.73,
+    "bytesPerOperation": 321,
+    "bytesPerOperationWithFault": 282,
+    "messagesPerTickInOutage": 4.53,
+  },
+  mutants: {
+    "the cache accepts a fill without a valid lease": 1,
+    "a restarted cache reuses its tokens": 18,
+    "every miss gets a lease": 1,
+    "a duplicated write is executed twice": 1,
+    "only the writer invalidates": 4,
+    "every write restarts the timer of the daemon": 1,
+    "the confirmation of an earlier write counts for the last one": 1,
+  },
 };

@@ -1,9 +1,6 @@
 /** The clusters of random histories: the capacity, the clients, the durations and the names of the keys vary. */
 import { defineSettings, similarNames, type World } from 'lockstep/model';
-import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
-import { cache, clients, database } from './nodes.ts';
-import { documented, timedOf } from './timed.ts';
+import { build, cache, clients, database } from './nodes.ts';
 
 export const settings = defineSettings({
   draw: (fc) =>
@@ -22,19 +19,17 @@ export const settings = defineSettings({
   histories: 80,
   scope: ({ capacity, clientCount, numbersAtOnce, durations }) => {
     const present = clients.slice(0, clientCount);
-    const given = withoutDefaults(durations, documented);
     return {
-      protocol: leaseCache({
+      protocol: build({
         cache,
         database,
         clients: present,
         capacity,
         numbersAtOnce,
-        ...given,
+        ...durations,
       }),
       constants: { Read: new Set(present), 'LeaseCache!MaxWrite': 8 * clientCount, Keys: 4 },
       survives: present.slice(1).map((client) => [client]),
-      timed: timedOf(durations),
     };
   },
 });

@@ -3,14 +3,10 @@ import { defineSoak, nodeNames, type SoakView } from 'lockstep/model';
 import type { Cache } from '../../impl/lease-cache/cache.ts';
 import type { Database } from '../../impl/lease-cache/database.ts';
 import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
-import { cache, clients, database } from './nodes.ts';
-import { documented } from './timed.ts';
+import { build, cache, clients, database, documented } from './nodes.ts';
 import { eviction, staleEntry } from './workload.ts';
 
-const { retryTicks, leaseTicks, daemonTicks } = documented;
-
-/** An envelope, a short key, a token or a writer, and at most one short value. */
-const messageBytes = 100;
+const { retryTicks, leaseTicks } = documented;
 
 /** The longest operation is a miss: Get, Lease, Load and Row, each at most a tick, after a pause of at most 2. */
 const operationTicks = 6;
@@ -32,7 +28,7 @@ export const soak = defineSoak({
       keys: fc.constantFrom(4, 12),
       writePercent: fc.constantFrom(30, 10, 60),
     }),
-  cluster: ({ capacity }) => leaseCache({ cache, database, clients, capacity }),
+  cluster: ({ capacity }) => build({ cache, database, clients, capacity }),
   load({ setting, random, sequence }) {
     const key = `k${1 + random.below(setting.keys)}`;
     const isWrite = sequence < 4 * setting.keys || random.below(100) < setting.writePercent;
@@ -56,11 +52,6 @@ export const soak = defineSoak({
     errorRateWithFault: 0,
     // A write takes four messages and two of the daemon. A miss takes five, and a reader that waits one more.
     messagesPerOperation: 6,
-    messagesPerOperationWithFault: 6,
-    bytesPerOperation: 6 * messageBytes,
-    bytesPerOperationWithFault: 6 * messageBytes,
-    // If only the daemon's link is cut, each client goes on with at most two messages a tick.
-    messagesPerTickInOutage: ({ keys }) => 2 * clients.length + keys / daemonTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

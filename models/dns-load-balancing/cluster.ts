@@ -1,5 +1,13 @@
 /** The clusters in which DNS load balancing is checked. */
-import { type FastCheck, nodeNames, type Protocol, similarNames, type World } from 'lockstep/model';
+import {
+  type FastCheck,
+  nodeNames,
+  type Protocol,
+  setupOf,
+  similarNames,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import { dnsLoadBalancing } from '../../impl/dns-load-balancing/dns-load-balancing.ts';
 import type { Cluster, Settings } from '../../impl/dns-load-balancing/options.ts';
 
@@ -51,17 +59,11 @@ export function settingsFor({ enactors, endpoints, ...rest }: Drawn): Settings {
   return { ...clusterOf(enactors, endpoints), ...rest };
 }
 
-const known = new WeakMap<Protocol, Settings>();
+/** A protocol whose settings the mappings, the workload and the checks can look up. */
+export const build = (settings: Settings): Protocol =>
+  withSetup(dnsLoadBalancing(settings), settings);
 
-/** A protocol whose settings the mapping and the workload can look up. */
-export function registered(settings: Settings, protocol = dnsLoadBalancing(settings)): Protocol {
-  known.set(protocol, settings);
-  return protocol;
-}
-
-export function settingsIn({ protocol }: World): Settings {
-  return known.get(protocol) ?? replayed;
-}
+export const settingsIn = setupOf<Settings>;
 
 export function stateOf<State>(world: World, node: string): State | undefined {
   return world.nodes.get(node)?.state as State | undefined;

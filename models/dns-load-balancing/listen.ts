@@ -1,9 +1,9 @@
 /** The authoritative name server of `lockstep run dns-load-balancing --listen`, for the zone `example`. */
 import type { DnsResourceRecord, DnsResponse, ListenScope } from 'lockstep/model';
 import type { Operation } from '../../impl/dns-load-balancing/client.ts';
-import { dnsLoadBalancing } from '../../impl/dns-load-balancing/dns-load-balancing.ts';
+import { settingsOf } from '../../impl/dns-load-balancing/options.ts';
 import { type DnsRecord, isWithin } from '../../impl/dns-resolution/message.ts';
-import { clusterOf } from './cluster.ts';
+import { build, clusterOf } from './cluster.ts';
 
 const zone = 'example';
 const nameServer = `ns.${zone}`;
@@ -37,7 +37,9 @@ export const listen: ListenScope = {
   protocol({ clients, servers = 3, tickMillis }) {
     const cluster = clusterOf(3, servers);
     const secondTicks = Math.ceil(1000 / tickMillis);
-    return dnsLoadBalancing({ ...cluster, clients: [...cluster.clients, ...clients], secondTicks });
+    return build(
+      settingsOf({ ...cluster, clients: [...cluster.clients, ...clients], secondTicks }),
+    );
   },
   adapter: {
     type: 'dns',

@@ -4,17 +4,17 @@ import type { Enactor } from '../../impl/dns-load-balancing/enactor.ts';
 import type { Endpoint } from '../../impl/dns-load-balancing/endpoint.ts';
 import { settingsOf } from '../../impl/dns-load-balancing/options.ts';
 import type { Zone } from '../../impl/dns-load-balancing/zone.ts';
-import { clusterOf, registered, replayed } from './cluster.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
+import { build, clusterOf, replayed } from './cluster.ts';
 import { lesson } from './lesson.ts';
 import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { monotonicRecords, stepProperties } from './properties.ts';
+import { checks, monotonicRecords } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { dispensable, refineScope, settings } from './scopes.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { settled, workload } from './workload.ts';
 
 function status(state: Enactor | Zone | Endpoint | object): string {
@@ -42,16 +42,18 @@ export const model = defineModel({
     'MCDnsPlanEnactorRepair.cfg',
     { file: 'MCDnsPlanEnactorDebugLateChange.cfg', expect: { violation: 'DebugLateChange' } },
     { file: 'MCDnsPlanEnactorDebugStaleCache.cfg', expect: { violation: 'DebugStaleCache' } },
+    ...brokenConfigs({
+      'MCDnsPlanEnactorBrokenNoCheck.cfg': 'NeverApplyOlderProp',
+    }),
   ],
   mapping,
-  stepProperties,
-  timed: timedOf(replayed),
+  checks,
   soak,
   messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCDnsPlanEnactorReplay.cfg',
-    protocol: registered(replayed),
+    protocol: build(replayed),
     options: { network: 'copies' },
     workload: workload(8),
     faults: [...usualFaults, 'clock drift', 'pause'],
@@ -78,12 +80,12 @@ export const model = defineModel({
     refineScope('MCDnsPlanEnactorRefineClientLarge.cfg', { clients: ['alice'], plansKept: 2 }),
   ],
   run: {
-    protocol: (servers?: number) => registered(settingsOf(clusterOf(3, servers ?? 3))),
+    protocol: (servers?: number) => build(settingsOf(clusterOf(3, servers ?? 3))),
     workload: workload(Number.POSITIVE_INFINITY),
     status,
     listen,
   },
-  condition: monotonicRecords(true),
+  condition: monotonicRecords,
   evidence: {
     operations: 100,
     untaken: {},

@@ -1,6 +1,5 @@
 /** Known bugs of DNS load balancing, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
-import { outage } from './scenarios.ts';
 
 const file = (name: string): string => `impl/dns-load-balancing/${name}.ts`;
 const broken = (why: string, killedBy: string) =>
@@ -20,8 +19,9 @@ export const mutants: readonly Mutant[] = [
     source: 'the AWS outage of October 2025',
     harm: 'The name of the service resolves to nothing, so no client can connect.',
     code: [noCas, byAge],
-    shownBy: outage,
     spec: broken('Outage', 'NeverDeleteActiveInv'),
+    demonstration:
+      'a delayed enactor cannot replace a newer plan, and clean-up spares the active one',
   },
   {
     name: 'a change is applied without compare-and-set',
@@ -38,20 +38,6 @@ export const mutants: readonly Mutant[] = [
     spec: broken('Age', 'NeverDeleteActiveInv'),
   },
   {
-    name: 'an enactor applies any plan that differs from the active one',
-    source: 'a missing freshness check',
-    harm: 'An enactor that lags behind reverts the zone.',
-    code: [
-      patch(
-        file('enactor'),
-        'checkFresh',
-        'plan.generation <= expected',
-        'plan.generation === expected || plan.generation === 0',
-      ),
-    ],
-    spec: broken('NoCheck', 'NeverApplyOlderProp'),
-  },
-  {
     name: 'an empty record set is planned and accepted',
     source: 'Yanacek, Implementing Health Checks',
     harm: 'A fault of the checks takes every server away.',
@@ -60,6 +46,7 @@ export const mutants: readonly Mutant[] = [
       patch(file('zone'), 'apply', 'plan.addresses.length === 0', 'false'),
     ],
     spec: broken('Empty', 'RecordNonEmptyInv'),
+    demonstration: 'when every health check fails, the plan has all endpoints',
   },
   {
     name: 'after the race, no plan can replace the deleted one',
@@ -75,15 +62,10 @@ export const mutants: readonly Mutant[] = [
     spec: broken('NoExpiry', 'UnhealthyLeavesProp'),
   },
   {
-    name: 'the planner forgets its generation in a crash',
-    source: 'a missing write',
-    harm: 'Enactors ignore new plans, and failed endpoints stay in the zone.',
-    code: [patch(file('planner'), 'makePlan', '[persist(plan)]', '[]')],
-  },
-  {
     name: 'every answer has the same order',
     source: 'RFC 1794',
     harm: 'All clients connect to one endpoint.',
     code: [patch(file('zone'), 'answer', 'turn + 1', 'turn')],
+    demonstration: 'round robin gives each client another first address',
   },
 ];

@@ -1,16 +1,23 @@
-/** What clients can check in their histories, and the steps that the specification does not see: connections and records. */
+/** The condition on client histories, and what the specification leaves out: records, connections, health checks and durations. */
 import {
   type Condition,
+  durableBeforeSent,
+  type NodeChecks,
   type RecordedOperation,
   type StepProperty,
-  sameData,
   stepProperty,
+  type TimedProperty,
+  timerBounds,
+  within,
 } from 'lockstep/model';
 import type { Client, Connection, Operation } from '../../impl/dns-load-balancing/client.ts';
 import type { Endpoint } from '../../impl/dns-load-balancing/endpoint.ts';
 import type { Message, Plan } from '../../impl/dns-load-balancing/message.ts';
+import type { Settings } from '../../impl/dns-load-balancing/options.ts';
+import type { Planner } from '../../impl/dns-load-balancing/planner.ts';
 import type { DnsRecord } from '../../impl/dns-resolution/message.ts';
-import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { observing } from '../lib/observing.ts';
+import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { settingsIn } from './cluster.ts';
 import { planIn } from './mapping.ts';
 
@@ -30,7 +37,7 @@ function sightingOf(entry: RecordedOperation): readonly Sighting[] {
   return [{ ...known, generation, addresses: [address] }];
 }
 
-function conflict(first: Sighting, second: Sighting, mayBeCached: boolean): string | undefined {
+function conflict(first: Sighting, second: Sighting): string | undefined {
   const isOtherSet =
     first.type === 'resolve' &&
     first.generation === second.generation &&
@@ -39,31 +46,29 @@ function conflict(first: Sighting, second: Sighting, mayBeCached: boolean): stri
   if (first.name !== second.name || (first.return as number) > second.invoke) return undefined;
   if (second.generation >= first.generation) return undefined;
   if (second.addresses.length === 0) return 'RecordNonEmpty';
-  const isExcused = mayBeCached && second.type === 'connect' && first.process !== second.process;
+  const isExcused = second.type === 'connect' && first.process !== second.process;
   return isExcused ? undefined : 'NeverApplyOlder';
 }
 
-/** A name never goes back to an older plan, or to none. With `mayBeCached`, a connection may lag behind other clients. */
-export function monotonicRecords(mayBeCached: boolean): Condition {
-  return {
-    name: 'a monotonic register for each name',
-    judge({ world }) {
-      const sightings = world.history.flatMap(sightingOf);
-      const show = ({ process, name, generation, addresses }: Sighting): string =>
-        `${process} saw plan ${generation} of ${name} with [${addresses}]`;
-      for (const first of sightings) {
-        for (const second of sightings) {
-          const broken = conflict(first, second, mayBeCached);
-          if (broken !== undefined)
-            return { verdict: 'violation', broken, words: `${show(first)}; ${show(second)}` };
-        }
+/** A name never goes back to an older plan, or to none. A connection from the cache may lag behind other clients. */
+export const monotonicRecords: Condition = {
+  name: 'a monotonic register for each name',
+  judge({ world }) {
+    const sightings = world.history.flatMap(sightingOf);
+    const show = ({ process, name, generation, addresses }: Sighting): string =>
+      `${process} saw plan ${generation} of ${name} with [${addresses}]`;
+    for (const first of sightings) {
+      for (const second of sightings) {
+        const broken = conflict(first, second);
+        if (broken !== undefined)
+          return { verdict: 'violation', broken, words: `${show(first)}; ${show(second)}` };
       }
-      return { verdict: 'ok' };
-    },
-  };
-}
+    }
+    return { verdict: 'ok' };
+  },
+};
 
-export const stepProperties: readonly StepProperty[] = [
+const stepProperties: readonly StepProperty[] = [
   stepProperty(
     'an answer has the TTL of the zone, and denies exactly the names outside it',
     (step) => received(step, 'Question') !== undefined,
@@ -85,11 +90,6 @@ export const stepProperties: readonly StepProperty[] = [
     (step) => (received(step, 'HealthCheck') ?? received(step, 'Connect')) !== undefined,
     (step) => sent(step, 'Healthy', 'Accept').length === Number(step.before.serving),
   ),
-  stepProperty<Endpoint>(
-    'an endpoint serves as its operator says',
-    ({ event, node }) => event.type === 'input' && node.startsWith('web'),
-    ({ event, after }) => 'input' in event && after.serving === (event.input as Endpoint).serving,
-  ),
   stepProperty<Client>(
     'a call asks the name server, unless it connects to a cached name',
     ({ event }) => event.type === 'call',
@@ -101,46 +101,84 @@ export const stepProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Client>(
-    'a client tries the addresses in the order of the answer, and then starts over',
-    (step) => sent(step, 'Connect').length > 0,
+    'a call succeeds only with a reply to its own request, and names the endpoint that accepted',
+    (step) => outcomeIn(step)?.type === 'ok',
     (step) => {
-      const { before, after, event, world } = step;
-      const answer = received(step, 'Answer');
-      const address = settingsIn(world).endpoints.get(sent(step, 'Connect')[0]?.dest ?? '');
-      const tried = before.open?.candidates;
-      const plan = answer
-        ? planIn(answer.records)
-        : (tried ?? before.cache.get(after.open?.name ?? ''));
-      if (plan === undefined || (answer && tried)) return 'it has no reason to connect';
-      const turn = event.type === 'timer' ? 1 : 0;
-      const addresses = [...plan.addresses.slice(turn), ...plan.addresses.slice(0, turn)];
-      return address === addresses[0] && sameData(after.open?.candidates, { ...plan, addresses });
+      const [accept, { number }] = [received(step, 'Accept'), step.before];
+      if (accept === undefined) return received(step, 'Answer')?.id === `${number}`;
+      const { address } = (outcomeIn(step) as { readonly output: Connection }).output;
+      return (
+        accept.number === number && address === settingsIn(step.world).endpoints.get(accept.source)
+      );
     },
   ),
-  stepProperty<Client>(
-    'the answer to the open query is used at once, and no other',
-    (step) => received(step, 'Answer') !== undefined,
-    (step) => {
-      const { open, number } = step.before;
-      const { id, records = [] } = received(step, 'Answer') ?? {};
-      if (open === undefined || open.candidates || id !== `${number}`)
-        return step.effects.length === 0;
-      if (open.type === 'resolve' && records.length > 0)
-        return sameData(outcomeIn(step), { type: 'ok', output: records });
-      if (planIn(records).addresses.length > 0) return sent(step, 'Connect').length === 1;
-      return outcomeIn(step)?.type === 'fail';
-    },
-  ),
-  stepProperty<Client>(
-    'a connection is made to the first endpoint that accepts this attempt or an earlier one',
-    (step) => received(step, 'Accept') !== undefined,
-    (step) => {
-      const { open, number } = step.before;
-      const accept = received(step, 'Accept');
-      if (open === undefined || accept?.number !== number) return step.effects.length === 0;
-      const address = settingsIn(step.world).endpoints.get(accept.source);
-      const output = { address, generation: open.candidates?.generation };
-      return sameData(outcomeIn(step), { type: 'ok', output });
-    },
-  ),
+  durableBeforeSent(),
 ];
+
+function healthChecks({ endpoints, missesMax }: Settings): TimedProperty {
+  return observing('a plan has the endpoints that answered one of their last checks', () => {
+    // The first round is part of the initial state.
+    const unanswered = new Map([...endpoints.keys()].map((node) => [node, missesMax]));
+    return (step) => {
+      const plan = (step.after as Planner | undefined)?.plan;
+      if (step.node !== 'planner' || plan === undefined) return undefined;
+      const healthy = [...endpoints].filter(([node]) => (unanswered.get(node) ?? 0) < missesMax);
+      const wanted = (healthy.length > 0 ? healthy : [...endpoints]).map(([, address]) => address);
+      if (step.event.type === 'restart') {
+        for (const [node, address] of endpoints)
+          unanswered.set(node, plan.addresses.includes(address) ? 0 : missesMax);
+      }
+      const reply = received(step, 'Healthy');
+      if (reply !== undefined) unanswered.set(reply.source, 0);
+      for (const { dest } of sent(step, 'HealthCheck'))
+        unanswered.set(dest, (unanswered.get(dest) ?? 0) + 1);
+      if (!isTimer(step, 'check')) return undefined;
+      return (
+        plan.addresses.join() === wanted.join() || `it has [${plan.addresses}], not [${wanted}]`
+      );
+    };
+  });
+}
+
+const roundRobin = observing('each address of a record set comes first in turn', () => {
+  const firsts = new Map<string, readonly string[]>();
+  return (step) => {
+    if (step.node === 'ns' && step.after === undefined) firsts.clear();
+    const [answer] = sent(step, 'Answer');
+    if (answer === undefined || step.after === undefined) return undefined;
+    const { generation, addresses } = planIn(answer.records);
+    const key = `${generation} ${answer.name}`;
+    const recent = [...addresses.slice(0, 1), ...(firsts.get(key) ?? [])].slice(
+      0,
+      addresses.length,
+    );
+    firsts.set(key, recent);
+    return new Set(recent).size === recent.length || `the last answers began with ${recent}`;
+  };
+});
+
+export function checks(settings: Settings): NodeChecks {
+  const { checkTicks, pollTicks, attemptTicks, deadlineTicks } = settings;
+  const ttl = settings.ttlSeconds * settings.secondTicks;
+  return {
+    stepProperties: [
+      ...stepProperties,
+      timerBounds({ check: checkTicks, poll: pollTicks, retry: attemptTicks, expire: [ttl, ttl] }),
+    ],
+    timed: [
+      healthChecks(settings),
+      roundRobin,
+      within<Client>('an answer is cached no longer than its TTL', {
+        appliesTo: (_, node) => settings.clients.includes(node),
+        pending: ({ cache }) => cache.keys(),
+        closes: (step) => received(step, 'Answer')?.name,
+        ticks: ttl,
+      }),
+      within('a call ends by its deadline', {
+        opens: ({ event }) => event.type === 'call',
+        closes: (step) => outcomeIn(step) !== undefined,
+        ticks: deadlineTicks,
+      }),
+    ],
+  };
+}

@@ -6,4 +6,20 @@ export const recorded = {
     "MCDnsPlanEnactorLiveness.cfg": [1184, 8675, 24],
     "MCDnsPlanEnactorRepair.cfg": [611, 5502, 22],
   },
+  costs: {
+    "messagesPerOperation": 12,
+    "messagesPerOperationWithFault": 11.1,
+    "bytesPerOperation": 772,
+    "bytesPerOperationWithFault": 673,
+    "messagesPerTickInOutage": 0.392,
+    "messagesPerTickAtRest": 2.67,
+  },
+  mutants: {
+    "a delayed enactor applies an old plan, and clean-up deletes it": 1,
+    "a change is applied without compare-and-set": 1,
+    "plans are deleted by age, although a name points to them": 6,
+    "an empty record set is planned and accepted": 8,
+    "a client caches beyond the TTL": 1,
+    "every answer has the same order": 7,
+  },
 };

@@ -10,8 +10,6 @@ import {
   timer,
 } from 'lockstep/model';
 import type { Connection } from '../../impl/dns-load-balancing/client.ts';
-import { dnsLoadBalancing } from '../../impl/dns-load-balancing/dns-load-balancing.ts';
-import { refusedOptions } from '../lib/refused-options.ts';
 import { planIn } from './mapping.ts';
 import { connect, resolve, setServing } from './workload.ts';
 
@@ -47,9 +45,6 @@ const resolves = (client: string): Moves => [resolve(client, name), ...asks(clie
 const accepts = (endpoint: string): Moves => exchange(`Connect ${endpoint}`, `Accept ${endpoint}`);
 const firstPlan: Moves = [...round('web1', 'web2', 'web3'), ...applies('e1')];
 
-export const outage =
-  'a delayed enactor cannot replace a newer plan, and clean-up spares the active one';
-
 export const scenarios: readonly Scenario[] = [
   scenario('round robin gives each client another first address')
     .from('RFC 1794')
@@ -62,7 +57,7 @@ export const scenarios: readonly Scenario[] = [
     .play(connect('alice', name), arrive('Connect web1'), timer('alice', 'retry'), accepts('web2'))
     .play(timer('alice', `expire ${name}`), connect('alice', name), asks('alice'), accepts('web2'))
     .expect(results, 'plan 1: 1 2 3', 'plan 2: 3 2', 'to 192.0.2.2', 'to 192.0.2.2'),
-  scenario(outage)
+  scenario('a delayed enactor cannot replace a newer plan, and clean-up spares the active one')
     .from('AWS, Summary of the Amazon DynamoDB Service Disruption in US-EAST-1, October 2025')
     .play(firstPlan, round('web1', 'web2'), checks('e1'))
     .play(round('web2', 'web3'), applies('e2'), cleansUp('e2'))
@@ -73,23 +68,4 @@ export const scenarios: readonly Scenario[] = [
     .play(round('web2'), applies('e1'), resolves('alice'))
     .play(loseAll, round(), applies('e1'), resolves('alice'))
     .expect(results, 'plan 1: 2', 'plan 2: 2 3 1'),
-  refusedOptions(
-    (options: object) =>
-      dnsLoadBalancing({
-        planner: 'planner',
-        enactors: ['e1'],
-        nameServer: 'ns',
-        endpoints: new Map([['web1', '192.0.2.1']]),
-        clients: [],
-        names: ['www'],
-        ...options,
-      }),
-    [
-      [{ plansKept: 0 }, 'plansKept'],
-      [{ enactors: [] }, 'the number of enactors'],
-      [{ endpoints: new Map() }, 'the number of endpoints'],
-      [{ names: [] }, 'the number of names'],
-    ],
-    [{}],
-  ),
 ];

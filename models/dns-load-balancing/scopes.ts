@@ -7,13 +7,11 @@ import {
   type Protocol,
   type World,
 } from 'lockstep/model';
-import { dnsLoadBalancing } from '../../impl/dns-load-balancing/dns-load-balancing.ts';
 import { noPlan, type Plan } from '../../impl/dns-load-balancing/message.ts';
 import type { Settings } from '../../impl/dns-load-balancing/options.ts';
 import { makePlan, type Planner, publish } from '../../impl/dns-load-balancing/planner.ts';
 import { andThen } from '../../impl/lib/steps.ts';
-import { clusterOf, drawSetting, registered, replayed, settingsFor, stateOf } from './cluster.ts';
-import { timedOf } from './timed.ts';
+import { build, clusterOf, drawSetting, replayed, settingsFor, stateOf } from './cluster.ts';
 import { resolve } from './workload.ts';
 
 /** All enactors but one, and an endpoint. */
@@ -27,8 +25,7 @@ export const settings = defineSettings({
   scope(drawn) {
     const own = settingsFor(drawn);
     return {
-      protocol: registered(own),
-      timed: timedOf(own),
+      protocol: build(own),
       survives: dispensable(own),
       constants: {
         Enactor: new Set(own.enactors),
@@ -42,7 +39,7 @@ export const settings = defineSettings({
 
 /** The planner takes the results of its health checks as inputs, since the specification leaves them open. */
 function withGivenHealth(own: Settings): Protocol {
-  const protocol = dnsLoadBalancing(own);
+  const protocol = build(own);
   const planner: ReturnType<Protocol['program']> = {
     start: (_self, records: readonly Plan[]) => ({
       state: { plan: records.at(-1) ?? noPlan, misses: new Map() },
@@ -52,12 +49,12 @@ function withGivenHealth(own: Settings): Protocol {
     input: (state: Planner, { healthy }) =>
       andThen(makePlan(own, state, healthy), (next) => publish(own, next)),
   };
-  return registered(own, {
+  return {
     ...protocol,
     program: (node) => (node === own.planner ? planner : protocol.program(node)),
     validateInput: (given, node) =>
       node === own.planner ? undefined : protocol.validateInput?.(given, node),
-  });
+  };
 }
 
 /** The health results of `Alternating` in the specification, and two calls of each client. */

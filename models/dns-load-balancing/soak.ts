@@ -1,8 +1,7 @@
 /** The soak: clients connect without end, while an operator takes one endpoint after another out of service. */
 import { defineSoak } from 'lockstep/model';
 import type { Settings } from '../../impl/dns-load-balancing/options.ts';
-import { drawSetting, registered, settingsFor } from './cluster.ts';
-import { timedOf } from './timed.ts';
+import { build, drawSetting, settingsFor } from './cluster.ts';
 import { setServing, unconverged } from './workload.ts';
 
 const roundTripTicks = 2;
@@ -25,22 +24,9 @@ const convergenceTicks = ({ missesMax, checkTicks, pollTicks }: Settings): numbe
 const callTicks = ({ endpoints, attemptTicks }: Settings): number =>
   thinkTicks + 2 * roundTripTicks + (endpoints.size - 1) * attemptTicks;
 
-/** Health checks with replies, plans, and for each name a read, a report and a change or deletion. */
-const controlRate = ({ endpoints, enactors, names, checkTicks, pollTicks }: Settings): number =>
-  (2 * endpoints.size + enactors.length) / checkTicks +
-  3 * enactors.length * names.length * (1 / pollTicks + 1 / maintenanceTicks);
-
-const messagesPerOperation = of(
-  (own) => 3 + own.endpoints.size + (controlRate(own) * callTicks(own)) / own.clients.length,
-);
-/** No message has more than one record for each endpoint. */
-const bytesPerOperation = (drawn: Drawn): number =>
-  messagesPerOperation(drawn) * (100 + 100 * drawn.endpoints);
-
 export const soak = defineSoak({
   draw: (fc) => drawSetting(fc).filter(({ enactors, endpoints }) => enactors > 1 && endpoints > 2),
-  cluster: of(registered),
-  timed: of(timedOf),
+  cluster: of(build),
   condition: true,
   ticks: 2 * maintenanceTicks,
   thinkTicks: [2, thinkTicks],
@@ -73,7 +59,7 @@ export const soak = defineSoak({
       holds: ({ setting, state }) => unconverged(settingsFor(setting), state) ?? true,
     },
   ],
-  stress: { build: (options) => registered(options) },
+  stress: { build },
   bounds: {
     recoveryTicks: of(
       (own) =>
@@ -86,16 +72,6 @@ export const soak = defineSoak({
     starvationTicks: of(callTicks),
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesPerOperation,
-    bytesPerOperation,
-    bytesPerOperationWithFault: bytesPerOperation,
-    // An operation makes one attempt more than fit into its deadline.
-    messagesPerTickInOutage: of(
-      ({ clients, attemptTicks, deadlineTicks }) =>
-        clients.length * (1 / attemptTicks + 1 / deadlineTicks),
-    ),
-    messagesPerTickAtRest: of(controlRate),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

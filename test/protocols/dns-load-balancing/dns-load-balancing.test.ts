@@ -1,24 +1,13 @@
 /** The parts of DNS load balancing that no history of correct code reaches, and the strength of its client condition. */
-
 import { expect, test } from 'vitest';
-import {
-  createWorld,
-  type FinishedRun,
-  played,
-  type RecordedOperation,
-  timer,
-  work,
-} from '../../../harness/model-api.ts';
+import { createWorld, type RecordedOperation } from '../../../harness/model-api.ts';
 import { dnsLoadBalancing } from '../../../impl/dns-load-balancing/dns-load-balancing.ts';
 import { apply, recoverZone } from '../../../impl/dns-load-balancing/zone.ts';
-import { clusterOf, registered, replayed } from '../../../models/dns-load-balancing/cluster.ts';
+import { build, clusterOf, replayed } from '../../../models/dns-load-balancing/cluster.ts';
 import { monotonicRecords } from '../../../models/dns-load-balancing/properties.ts';
-import { connect, resolve, setServing } from '../../../models/dns-load-balancing/workload.ts';
 
-const protocol = registered(replayed);
+const protocol = build(replayed);
 const start = createWorld(protocol);
-const all = work(...protocol.nodes);
-const round = [all, timer('planner', 'check'), all];
 
 test('the zone refuses a plan without addresses', () => {
   const change = { type: 'Change', source: 'e1', dest: 'ns', name: 'db', expected: 0 } as const;
@@ -26,26 +15,6 @@ test('the zone refuses a plan without addresses', () => {
     apply(recoverZone([]), { ...change, plan: { generation: 1, addresses } });
   expect(applied([])).toBeUndefined();
   expect(applied(['192.0.2.1'])).toBeDefined();
-});
-
-test('a connection from the cache is not linearizable, which the condition allows', () => {
-  const moves = [
-    ...round,
-    resolve('alice'),
-    all,
-    setServing('web3', false),
-    ...round,
-    ...round,
-    resolve('bob'),
-    all,
-    connect('alice'),
-    all,
-  ];
-  const { world } = played(start, moves) as FinishedRun;
-  expect(monotonicRecords(true).judge({ world, steps: [] })).toEqual({ verdict: 'ok' });
-  expect(monotonicRecords(false).judge({ world, steps: [] })).toMatchObject({
-    broken: 'NeverApplyOlder',
-  });
 });
 
 const saw = (serial: number, value: string): RecordedOperation['outcome'] => ({
@@ -66,7 +35,7 @@ test.each([
     ...(outcome && { outcome }),
   }));
   const world = { ...start, history };
-  expect(monotonicRecords(true).judge({ world, steps: [] })).toMatchObject({ broken });
+  expect(monotonicRecords.judge({ world, steps: [] })).toMatchObject({ broken });
 });
 
 test('options that are out of range are refused by name', () => {

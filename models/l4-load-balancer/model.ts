@@ -9,17 +9,17 @@ import {
   usualFaults,
 } from 'lockstep/model';
 import { type Settings, settingsOf } from '../../impl/l4-load-balancer/options.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { withManualTimers } from '../lib/manual-timers.ts';
 import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { oneBackendEach, stepProperties } from './properties.ts';
+import { checks, oneBackendEach } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clients, cluster, constantsOf, crashesMax, drawSettings, replayed } from './scopes.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { type Environment, exhaustive, set, settled, workload } from './workload.ts';
 
 const config = (name: string): string => `MCL4LoadBalancer${name}.cfg`;
@@ -68,7 +68,6 @@ const settings = defineSettings({
     protocol: cluster(own),
     workload: workload(names),
     constants: constantsOf(own),
-    timed: timedOf(own),
     survives: survivable(own),
   }),
 });
@@ -93,10 +92,12 @@ export const model = defineModel({
     { file: config('BrokenBothChange'), expect: resets },
     { file: config('BrokenOutdatedBalancer'), expect: resets },
     { file: config('DebugDaisyChain'), expect: { violation: 'DebugDaisyChain' } },
+    ...brokenConfigs({
+      'MCL4LoadBalancerBrokenOldPool.cfg': 'PerConnectionConsistencyInv',
+    }),
   ],
   mapping,
-  stepProperties,
-  timed: timedOf(replayed),
+  checks,
   soak,
   messageChecks: {},
   fairness: {},

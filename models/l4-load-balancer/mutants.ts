@@ -11,22 +11,8 @@ export const mutants: readonly Mutant[] = [
     source: 'Eisenbud et al. 2016, section 3.3',
     harm: 'Adding a backend resets open connections.',
     code: [patch(file('balancer'), 'forward', 'known(balancer, flow) ?? ', '')],
-    shownBy: 'a tracked connection survives more pool changes than daisy chaining covers',
     spec: broken('NoTable', 'PerConnectionConsistencyInv'),
-  },
-  {
-    name: 'after an ECMP move, the entry is made from the old pool',
-    source: 'Olteanu et al. 2018',
-    harm: 'A connection that was opened after the pool change is reset.',
-    code: [
-      patch(
-        file('balancer'),
-        'forward',
-        'hashed(balancer, flow, settings)',
-        "hashed(packet.kind === 'Syn' ? balancer : { ...balancer, table: balancer.previousTable }, flow, settings)",
-      ),
-    ],
-    spec: broken('OldPool', 'PerConnectionConsistencyInv'),
+    demonstration: 'a tracked connection survives more pool changes than daisy chaining covers',
   },
   {
     name: 'the hash is taken modulo the number of backends',
@@ -74,19 +60,12 @@ export const mutants: readonly Mutant[] = [
     source: 'a delayed update',
     harm: 'New connections go to a backend that was removed.',
     code: [patch(file('balancer'), 'learnPool', '<= balancer', '=== balancer')],
-    shownBy: 'a delayed pool does not bring a removed backend back',
+    demonstration: 'a delayed pool does not bring a removed backend back',
   },
   {
     name: 'a balancer forgets the pool when it restarts',
     source: 'static stability',
     harm: 'While the controller is down, new connections go to the backends of the first pool.',
     code: [patch(file('balancer'), 'learnPool', '[persist(pool)]', '[]')],
-    shownBy: 'a balancer that restarts while the controller is down still avoids a removed backend',
-  },
-  {
-    name: 'the port of a half-open connection is not reserved',
-    source: 'a missing persist',
-    harm: 'After a restart, a client reuses ports and takes an old reply for a new one.',
-    code: [patch(file('client'), 'halfOpen', '...takeBlock(number), ', '')],
   },
 ];

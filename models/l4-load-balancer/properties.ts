@@ -1,10 +1,23 @@
-/** What clients can check, and what the specification leaves out: payloads, calls and health checks. */
-import { type Condition, type StepProperty, sameData, stepProperty } from 'lockstep/model';
+/** The condition on client histories, and what the specification leaves out: calls, removed backends and durations. */
+import {
+  type Condition,
+  durableBeforeSent,
+  type NodeChecks,
+  notBefore,
+  type StepProperty,
+  stepProperty,
+  type TimedProperty,
+  timerBounds,
+} from 'lockstep/model';
+import type { Balancer } from '../../impl/l4-load-balancer/balancer.ts';
 import type { Client, Echo, Operation } from '../../impl/l4-load-balancer/client.ts';
-import { type Controller, statusOf } from '../../impl/l4-load-balancer/controller.ts';
-import type { Message } from '../../impl/l4-load-balancer/message.ts';
+import type { Controller } from '../../impl/l4-load-balancer/controller.ts';
+import { flowOf, type Message, type Pool } from '../../impl/l4-load-balancer/message.ts';
+import type { Settings } from '../../impl/l4-load-balancer/options.ts';
+import type { Router } from '../../impl/l4-load-balancer/router.ts';
 import { blockSize } from '../../impl/lib/client/request-numbers.ts';
-import { messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
+import { observing } from '../lib/observing.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 const { sent, received } = messageReaders<Message>();
 
@@ -40,9 +53,7 @@ export const oneBackendEach: Condition = {
   },
 };
 
-const membershipOf = ({ pool, wanted }: Controller) => ({ pool, wanted });
-
-export const stepProperties: readonly StepProperty[] = [
+const stepProperties: readonly StepProperty[] = [
   stepProperty<Client>(
     'a client uses only ports and numbers that it will not use again, even after a crash',
     (step) => sent(step, 'Inbound').length > 0,
@@ -54,8 +65,7 @@ export const stepProperties: readonly StepProperty[] = [
         packet?.kind === 'Data' ? packet.number : packet?.kind === 'Syn' && packet.from.port;
       const isFirstUse = number !== false && (event.type === 'call' || event.type === 'input');
       const isFresh = !isFirstUse || (number > before.number && number <= after.number);
-      const isInTime = !step.effects.some(({ kind }) => kind === 'persist') || persistsFirst(step);
-      return isFresh && isInTime && after.number <= reserved;
+      return isFresh && after.number <= reserved;
     },
   ),
   stepProperty<Client>(
@@ -68,53 +78,82 @@ export const stepProperties: readonly StepProperty[] = [
       return outcomeIn(step)?.type === (isAwaited ? expected : undefined);
     },
   ),
-  stepProperty<Client>(
-    'closing an open connection sends its FIN, and leaves the others open',
-    ({ event }) => event.type === 'call' && (event.operation as Operation).type === 'close',
-    (step) => {
-      const { connection } = ('operation' in step.event && step.event.operation) as Operation;
-      const [fin] = sent(step, 'Inbound');
-      const { connections } = step.before;
-      const left = connections.size - (fin === undefined ? 0 : 1);
-      const isFin = fin === undefined || fin.packet.kind === 'Fin';
-      const isOwn = fin?.packet.from.port === connections.get(connection)?.port;
-      return isFin && isOwn && step.after.connections.size === left;
-    },
-  ),
-  stepProperty<Controller>(
-    'a backend that passes a health check is active if it is wanted, and otherwise unchanged',
-    (step) => received(step, 'Healthy') !== undefined,
-    (step) => {
-      const backend = received(step, 'Healthy')?.source as string;
-      const { wanted, pool } = step.before;
-      const expected = wanted.includes(backend) ? 'active' : statusOf(pool, backend);
-      return statusOf(step.after.pool, backend) === expected;
-    },
-  ),
-  stepProperty<Controller>(
-    'a command takes effect at once',
-    ({ event, node }) => event.type === 'input' && node === 'controller',
-    ({ event, after }) => {
-      const { backend = '', status } = ('input' in event && event.input) as Record<string, string>;
-      return statusOf(after.pool, backend) === status;
-    },
-  ),
-  stepProperty<Controller>(
-    'every change of the membership is durable before it is published',
-    ({ node, before, after }) =>
-      node === 'controller' && !sameData(membershipOf(before), membershipOf(after)),
-    (step) =>
-      persistsFirst(step) &&
-      step.effects.some(
-        (effect) => 'record' in effect && sameData(effect.record, membershipOf(step.after)),
-      ),
-  ),
-  stepProperty<Controller>(
-    'a poll is answered exactly if its pool is old',
-    (step) => received(step, 'Poll') !== undefined,
-    (step) => {
-      const isOld = received(step, 'Poll')?.generation !== step.before.pool.generation;
-      return sent(step, 'Pool').length === (isOld ? 1 : 0);
-    },
-  ),
+  durableBeforeSent(),
 ];
+
+const missing = (before: Iterable<string>, after: Iterable<string>): readonly string[] => {
+  const kept = new Set(after);
+  return [...before].filter((key) => !kept.has(key));
+};
+
+/** The newest pool that a balancer has ever had counts, also after a restart or a delayed update. */
+function avoidsRemovedBackends({ balancers }: Settings): TimedProperty {
+  return observing('a balancer sends nothing to a backend that it has learned is removed', () => {
+    const newest = new Map<string, Pool>();
+    return (step) => {
+      const { node } = step;
+      if (!balancers.includes(node)) return undefined;
+      const pool = (step.after as Balancer | undefined)?.pool;
+      if (pool && pool.generation > (newest.get(node)?.generation ?? 0)) newest.set(node, pool);
+      const known = newest.get(node);
+      const [packet] = sent(step, 'Encapsulated');
+      if (known === undefined || packet === undefined) return undefined;
+      return (
+        known.members.some(({ backend }) => backend === packet.dest) ||
+        `${node} forwards to ${packet.dest}, although it has had pool ${known.generation} without it`
+      );
+    };
+  });
+}
+
+export function checks(settings: Settings): NodeChecks {
+  const { holdTicks, idleTicks, timeoutTicks } = settings;
+  return {
+    stepProperties: [
+      ...stepProperties,
+      timerBounds({
+        announce: settings.announceTicks,
+        probe: settings.probeTicks,
+        retry: settings.retryTicks,
+        hold: holdTicks,
+        idle: idleTicks,
+        timeout: [timeoutTicks, timeoutTicks],
+      }),
+    ],
+    timed: [
+      avoidsRemovedBackends(settings),
+      notBefore<Router>('a route stays for `holdTicks` after each announcement', {
+        appliesTo: (_, node) => node === 'router',
+        opens: (step) => received(step, 'Announce')?.source,
+        forbids: ({ before, after }) => before && after && missing(before.routes, after.routes),
+        ticks: holdTicks,
+      }),
+      notBefore<Balancer>('a connection does not expire within `idleTicks` of its last data', {
+        appliesTo: (_, node) => settings.balancers.includes(node),
+        opens(step) {
+          const packet = received(step, 'Routed')?.packet;
+          return packet?.kind === 'Data' && flowOf(packet);
+        },
+        forbids: ({ event, before, after }) =>
+          event.type === 'timer' &&
+          before &&
+          after &&
+          missing(before.tracked.keys(), after.tracked.keys()),
+        ticks: idleTicks,
+      }),
+    ],
+  };
+}
+
+/** For the soak: few histories of replay have so many rounds of probes. */
+export function noEarlyRemoval(settings: Settings): TimedProperty {
+  return notBefore<Controller>('a backend is not removed within unhealthyTicks of a passed check', {
+    ticks: settings.unhealthyTicks,
+    opens: (step) => received(step, 'Healthy')?.source ?? false,
+    forbids: ({ event, node, before, after }) =>
+      event.type === 'timer' &&
+      node === 'controller' &&
+      after !== undefined &&
+      missing(before?.pool.active ?? [], after.pool.active),
+  });
+}

@@ -7,4 +7,21 @@ export const recorded = {
     "MCL4LoadBalancerFlood.cfg": [619, 7467, 19],
     "MCL4LoadBalancerLiveness.cfg": [436, 4005, 14],
   },
+  costs: {
+    "messagesPerOperation": 6.03,
+    "messagesPerOperationWithFault": 12.1,
+    "bytesPerOperation": 510,
+    "bytesPerOperationWithFault": 993,
+    "messagesPerTickInOutage": 0.17,
+    "messagesPerTickAtRest": 0.74,
+  },
+  mutants: {
+    "there is no connection table": 2,
+    "the hash is taken modulo the number of backends": 2,
+    "a SYN evicts an established connection": 25,
+    "an entry is valid again when its backend returns": 33,
+    "an ICMP error is hashed by its own source": 3,
+    "a balancer accepts an older pool": 4,
+    "a balancer forgets the pool when it restarts": 2,
+  },
 };

@@ -1,5 +1,5 @@
 /** The clusters in which the balancer is checked, and the specification's constants for them. The hashes are stated independently of the code. */
-import { type FastCheck, nodeNames, type Protocol, type World } from 'lockstep/model';
+import { type FastCheck, nodeNames, type Protocol, setupOf, withSetup } from 'lockstep/model';
 import { l4LoadBalancer } from '../../impl/l4-load-balancer/l4-load-balancer.ts';
 import { type Settings, settingsOf } from '../../impl/l4-load-balancer/options.ts';
 import { blockSize } from '../../impl/lib/client/request-numbers.ts';
@@ -24,18 +24,12 @@ export const replayed: Settings = settingsOf({
   timeoutTicks: 33,
 });
 
-const known = new WeakMap<Protocol, Settings>();
-
 /** A cluster whose settings the mapping and the workload can find. */
 export function cluster(settings: Settings, wrap = (protocol: Protocol) => protocol): Protocol {
-  const protocol = wrap(l4LoadBalancer(settings));
-  known.set(protocol, settings);
-  return protocol;
+  return withSetup(wrap(l4LoadBalancer(settings)), settings);
 }
 
-export function settingsIn({ protocol }: World): Settings {
-  return known.get(protocol) ?? replayed;
-}
+export const settingsIn = setupOf<Settings>;
 
 /** The specification's number for `b2` or `l2`. */
 export const numberOf = (node: string | null): number => Number(node?.slice(1) ?? 0);

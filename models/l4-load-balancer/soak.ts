@@ -5,8 +5,8 @@
 import { defineSoak } from 'lockstep/model';
 import type { Status } from '../../impl/l4-load-balancer/controller.ts';
 import type { Settings } from '../../impl/l4-load-balancer/options.ts';
+import { noEarlyRemoval } from './properties.ts';
 import { cluster, drawSettings } from './scopes.ts';
-import { noEarlyRemoval, timedOf } from './timed.ts';
 import { halfOpen, set } from './workload.ts';
 
 const connections = 2;
@@ -27,22 +27,6 @@ const reactionTicks = (setting: Settings): number =>
     setting.unhealthyTicks + 2 * setting.probeTicks + setting.announceTicks,
   );
 
-/** Announcements and polls, probes and their answers. */
-const controlRate = ({ balancers, backends, announceTicks, probeTicks }: Settings): number =>
-  (2 * balancers.length) / announceTicks + (2 * backends.length) / probeTicks;
-
-/** The operator acts every 5 ticks. It floods with one SYN more than the table holds, and publishes at most one pool. */
-const floodRate = ({ halfOpenMax }: Settings): number => (4 * (halfOpenMax + 1)) / 5;
-const backgroundRate = (setting: Settings): number =>
-  controlRate(setting) + setting.balancers.length / 5;
-
-/** Handshake and data, and the background during one call of each of the two clients. */
-const messagesPerCall = (setting: Settings, rate = 0): number =>
-  2 * tripHops + ((backgroundRate(setting) + rate) * callTicks) / 2;
-
-/** A pool of four backends is the largest message. */
-const messageBytes = 300;
-
 const named = (prefix: string) => (view: { readonly protocol: { nodes: readonly string[] } }) =>
   view.protocol.nodes.filter((node) => new RegExp(`^${prefix}\\d`).test(node));
 
@@ -54,7 +38,7 @@ export const soak = defineSoak({
       .map((setting) => ({ ...setting, trackedMax: 16, halfOpenMax: 4, idleTicks: 60 })),
   memory: () => ({ isFlooded: false, hadFaults: false }),
   cluster: (setting) => cluster(setting),
-  timed: (setting) => [...timedOf(setting), noEarlyRemoval(setting)],
+  timed: (setting) => [noEarlyRemoval(setting)],
   condition: true,
   thinkTicks: [0, thinkTicks],
   load({ calls, sequence, random, memory }) {
@@ -99,16 +83,6 @@ export const soak = defineSoak({
     starvationTicks: callTicks + 1,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: (setting) => messagesPerCall(setting),
-    messagesPerOperationWithFault: (setting) => messagesPerCall(setting, floodRate(setting)),
-    bytesPerOperation: (setting) => messageBytes * messagesPerCall(setting),
-    bytesPerOperationWithFault: (setting) =>
-      messageBytes * messagesPerCall(setting, floodRate(setting)),
-    // Only the clients run: a first packet for each call, and the retransmissions.
-    messagesPerTickInOutage: ({ retryTicks, timeoutTicks }) =>
-      2 * (1 / retryTicks + 3 / timeoutTicks),
-    // The measured interval may hold one more round.
-    messagesPerTickAtRest: (setting) => 1.5 * controlRate(setting),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -24,7 +24,7 @@ import { numbersMax, settingsIn } from './scopes.ts';
 
 export const send = (client: string, connection: string, data: string): Event =>
   call(client, { type: 'send', connection, data });
-export const close = (client: string, connection: string): Event =>
+const close = (client: string, connection: string): Event =>
   call(client, { type: 'close', connection });
 export const halfOpen = (client: string): Event => input(client, { type: 'half open' });
 export const set = (backend: string, status: Status): Event =>
@@ -33,7 +33,7 @@ export const set = (backend: string, status: Status): Event =>
 const stateOf = <State>(world: World, node: string) =>
   world.nodes.get(node)?.state as State | undefined;
 
-export const statuses: readonly Status[] = ['active', 'draining', 'removed', 'active', 'draining'];
+const statuses: readonly Status[] = ['active', 'draining', 'removed', 'active', 'draining'];
 
 /** Offers few events of each kind at a time, so that packets get through. `isEndless` lifts the bounds of a history. */
 export function workload(names: readonly string[], isEndless = false) {
@@ -111,7 +111,7 @@ function intended({ world, steps }: FinishedRun): ReadonlyMap<string, Status> {
 }
 
 /** The control plane has converged on the nodes that are up, and on the operator's commands. */
-export function unconverged(world: World, wanted: ReadonlyMap<string, Status>): string | undefined {
+function unconverged(world: World, wanted: ReadonlyMap<string, Status>): string | undefined {
   const { balancers } = settingsIn(world);
   const isUp = (node: string): boolean => world.nodes.get(node)?.up === true;
   const routes = stateOf<Router>(world, 'router')?.routes;

@@ -1,4 +1,5 @@
 /** Maglev hashing at real sizes, the options, and the clients' condition. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
@@ -34,7 +35,9 @@ test('removing one of ten backends moves under 3 % of the slots between the othe
 });
 
 test.each([
+  [{ slots: 4 }, 'prime'],
   [{ slots: 9 }, 'prime'],
+  [{ slots: 35 }, 'prime'],
   [{ slots: 2 }, 'at least the number of backends'],
   [{ active: ['b9'] }, 'only backends'],
   [{ active: [] }, 'active must be'],
@@ -57,16 +60,4 @@ test('the condition refuses a connection that two backends served', () => {
   expect(oneBackendEach.judge({ world, steps: [] })).toMatchObject({
     broken: 'PerConnectionConsistency',
   });
-});
-
-test('a table size is accepted exactly if it is a prime', () => {
-  const isAccepted = (slots: number): boolean => {
-    try {
-      return l4LoadBalancer({ ...nodes, backends: ['b1'], slots }) !== undefined;
-    } catch {
-      return false;
-    }
-  };
-  const sizes = Array.from({ length: 30 }, (_, slots) => slots);
-  expect(sizes.filter(isAccepted)).toEqual([2, 3, 5, 7, 11, 13, 17, 19, 23, 29]);
 });

@@ -1,25 +1,30 @@
 /** The CDN of `lockstep run cdn --listen`. It takes the requests of the listener of http-cache, and has the same origin. */
-import type {
-  HttpAdapter,
-  HttpResponse,
-  ListenContext,
-  ListenScope,
-  NodeId,
-  Protocol,
+import {
+  type HttpAdapter,
+  type HttpResponse,
+  type ListenContext,
+  type ListenScope,
+  type NodeId,
+  type Protocol,
+  withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
+import { defaultTuning } from '../../impl/cdn/options.ts';
 import { type Message, ticks } from '../../impl/http-cache/message.ts';
 import { complete } from '../../impl/lib/effects.ts';
 import { listen as httpCache, originTicks } from '../http-cache/listen.ts';
 import { withScaledTimers } from '../lib/rewritten-effects.ts';
+import { replayed, type Setup } from './scopes.ts';
 
 /** The nodes of a real cluster, with or without the listener. */
-export const cluster = {
+const cluster = {
   origin: 'origin',
   shield: 'shield',
   pops: [['e1', 'e2'], ['e3']],
   clients: ['alice', 'bob', 'carol'],
 };
+
+export const real: Setup = { ...replayed, settings: { ...cluster, ...defaultTuning } };
 
 /** An outside origin may be slow. Each tier waits a second longer than the tier above it. */
 const timeouts = {
@@ -58,7 +63,7 @@ function protocol(context: ListenContext): Protocol {
     if (context.clients.includes(node)) return passingErrorsOn(scaled.program(node));
     return (node === cluster.origin && origin) || scaled.program(node);
   };
-  return { ...scaled, program };
+  return withSetup({ ...scaled, program }, real);
 }
 
 const proxy = httpCache.adapter as HttpAdapter;

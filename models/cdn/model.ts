@@ -1,13 +1,12 @@
 /** The CDN: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults, withSetup } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
-import { defaultTuning } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { purgeBarrier } from './condition.ts';
 import { lesson } from './lesson.ts';
-import { cluster, listen } from './listen.ts';
+import { listen, real } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { checks } from './properties.ts';
@@ -19,8 +18,6 @@ import { scenarios } from './scenarios.ts';
 import { finite, link, replayed, settings, shield, siteOf } from './scopes.ts';
 import { soak } from './soak.ts';
 import { settled, workload } from './workload.ts';
-
-const real = { ...replayed, settings: { ...cluster, ...defaultTuning } };
 
 function status(state: Server | object): string {
   if (!('overlay' in state)) return '';

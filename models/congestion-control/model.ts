@@ -1,5 +1,6 @@
 /** Congestion control: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults, type WorldOptions } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { intactTransfers } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -22,8 +23,6 @@ const unreliable: WorldOptions = {
   network: 'copies',
   link: (source) => (source === 'gateway' ? reliable : anyRoute),
 };
-
-const fixed = checksOf(setting);
 
 export const model = defineModel({
   name: 'congestion-control',
@@ -55,16 +54,15 @@ export const model = defineModel({
     'MCFairShare.cfg',
     { file: 'MCFairShareBrokenSubtract.cfg', expect: { violation: 'FairInTheLimitProp' } },
     'MCRttSampling.cfg',
+    ...brokenConfigs({
+      'MCCongestionControlBrokenEachMark.cfg': 'HalveOncePerWindowProp',
+      'MCCongestionControlBrokenNoFloor.cfg': 'AvoidsCollapseProp',
+      'MCCongestionControlBrokenNoRoom.cfg': 'BoundedMemoryInv',
+    }),
   ],
   mapping,
   mappings: [{ mapping: samplingMapping, config: 'MCRttSamplingReplay.cfg' }],
-  invariants: fixed.invariants,
-  // The scopes of refine have one client, and other options.
-  stepProperties: fixed.stepProperties.map((property) => ({
-    ...property,
-    appliesTo: (step) => step.world.protocol.clients.length > 1 && property.appliesTo(step),
-  })),
-  timed: fixed.timed,
+  checks: checksOf,
   messageChecks: {
     waivedDuplicates: { Ack: 'duplicate ACKs signal a loss, and trigger fast retransmit' },
   },

@@ -1,4 +1,5 @@
 /** The networks of the fixed scopes. */
+import { withSetup } from 'lockstep/model';
 import {
   congestionControl,
   type Setting,
@@ -6,6 +7,7 @@ import {
 import { initialWindow } from '../../impl/congestion-control/controller.ts';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../impl/congestion-control/new-reno.ts';
+import type { Protocol } from '../../impl/protocol.ts';
 
 export const setting: Setting = {
   clients: new Map([
@@ -25,7 +27,9 @@ export const setting: Setting = {
   reassemblyTicks: 2_000,
 };
 
-export const replayed = congestionControl(setting);
+export const clusterOf = (setup: Setting): Protocol => withSetup(congestionControl(setup), setup);
+
+export const replayed = clusterOf(setting);
 
 /** The RTO does not grow and the clock stands still, since each value would be another world. */
 const alone: Setting = {

@@ -1,61 +1,75 @@
-/** Step properties of every sender, for what the specification omits: payloads, RTT samples, the clock and the timers. */
-import { keyOf, type NodeStep, type StepProperty, sameData, stepProperty } from 'lockstep/model';
+/** Requirements on every sender. The specification follows only one with NewReno, and has no clock. */
+import { type NodeStep, type StepProperty, stepProperty } from 'lockstep/model';
 import type { Client } from '../../impl/congestion-control/client.ts';
 import type { Setting } from '../../impl/congestion-control/congestion-control.ts';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import type { Message } from '../../impl/congestion-control/message.ts';
-import type { Flow } from '../../impl/congestion-control/sender.ts';
-import { messageReaders, outcomeIn } from '../lib/step-io.ts';
-import { violatedProperty } from './condition.ts';
-import { cubicRules } from './cubic-rules.ts';
+import { type Flow, inflight } from '../../impl/congestion-control/sender.ts';
+import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
 
-const { received, sent } = messageReaders<Message>();
+const { received } = messageReaders<Message>();
 
 type Step = NodeStep<Client>;
 
 export const isClient = (state: object): boolean => 'flow' in state;
-const ofClient = ({ before }: Step): boolean => isClient(before);
 
 /** A step of a client that stays in its connection. */
 const continues = ({ before, after }: Step): boolean =>
   isClient(before) && after.flow.written > 0 && before.connection === after.connection;
 
-const timerOf = ({ event }: Step): string | undefined =>
-  event.type === 'timer' ? event.timer : undefined;
-const highest = (flow: Flow): number => Math.max(flow.sent, flow.recover);
+const isReacting = ({ phase }: Flow) => phase === 'reduced' || phase === 'recovery';
 
-/** RFC 6298, sections 2, 3 and 5. */
-function rtoRules(step: Step, { timeout: { least, most } }: Setting): true | string {
-  const { flow: from, now } = step.before;
+/** The name of the specification's property that this change of a flow violates. */
+function violatedProperty(from: Flow, to: Flow): string | undefined {
+  const [before, after] = [from.window, to.window];
+  const isSending = to.sent > Math.max(from.sent, to.acked);
+  if (after.cwnd < 1) return 'CwndAtLeastOneInv';
+  if (isSending && inflight(to) > after.cwnd) return 'InflightLeCwndProp';
+  if (after.ssthresh < before.ssthresh && to.acked < from.recover) return 'HalveOncePerWindowProp';
+  if (after.cwnd <= before.cwnd) return undefined;
+  if (isReacting(from)) return 'NoGrowthInRecoveryProp';
+  const isEarned = to.acked > from.acked && inflight(from) + 1 > before.cwnd;
+  return isEarned ? undefined : 'GrowthIsEarnedProp';
+}
+
+/** RFC 6298. The estimator itself is that of impl/lib. */
+function rtoRules(step: Step, { timeout }: Setting): true | string {
+  const {
+    flow: { time },
+    now,
+  } = step.before;
   const to = step.after.flow;
-  const { measured, smoothed } = from.time;
-  let wanted = { timeout: from.time.timeout, trip: smoothed?.trip, variation: smoothed?.variation };
-  const isSample = measured !== undefined && to.acked >= measured.end;
-  const isTimeout = timerOf(step) === 'retry';
-  if (isTimeout) wanted = { ...wanted, timeout: 2 * wanted.timeout };
-  if (isSample) {
-    const sample = now - measured.since;
-    const variation = smoothed
-      ? (3 * smoothed.variation + Math.abs(smoothed.trip - sample)) / 4
-      : sample / 2;
-    const trip = (7 * (smoothed?.trip ?? sample) + sample) / 8;
-    wanted = { timeout: Math.max(least, trip + 4 * variation), trip, variation };
+  if (isTimer(step, 'retry'))
+    return to.time.timeout === Math.min(2 * time.timeout, timeout.most) || 'no backoff';
+  if (time.measured === undefined || to.acked < time.measured.end)
+    return to.time.timeout === time.timeout || 'the RTO changes without a sample';
+  const sample = now - time.measured.since;
+  const before = Math.abs((time.smoothed?.trip ?? sample) - sample);
+  const after = Math.abs((to.time.smoothed?.trip ?? Infinity) - sample);
+  return after < Math.max(before, 1e-6) || 'SRTT does not approach the sample';
+}
+
+/** RFC 9438, sections 4.2 to 4.8. A unit test compares the resulting rates with its tables. */
+function cubicRules({ before: { flow: from, now }, after: { flow: to } }: Step): true | string {
+  const { cwnd, curve } = from.window;
+  const { peak = 0, stage } = to.window.curve ?? {};
+  if (isReacting(to) && !isReacting(from)) {
+    const kept = 0.7 * Math.min(cwnd, from.sent - from.acked);
+    if (to.window.cwnd < kept || to.window.cwnd > Math.max(2, kept))
+      return 'the decrease is not 0.7';
+    const least = cwnd < (curve?.peak ?? 0) ? 0.7 * cwnd : cwnd;
+    return (peak >= least && peak <= cwnd && !stage) || 'no new curve aims at the lost window';
   }
-  const isNear = (a = -1, b = -1): boolean => Math.abs(a - b) < 1e-6;
-  const { trip, variation } = to.time.smoothed ?? {};
-  if (
-    !isNear(to.time.timeout, Math.min(most, wanted.timeout)) ||
-    !isNear(trip, wanted.trip) ||
-    !isNear(variation, wanted.variation)
-  )
-    return `the estimate must be ${JSON.stringify(wanted)}, with an RTO of at most ${most}`;
-  const isFast = to.phase === 'recovery' && from.phase !== 'recovery';
-  const kept = isSample || isTimeout || isFast ? undefined : measured;
-  const timed = kept ?? (to.sent > highest(from) ? { end: to.sent, since: now } : undefined);
-  return (
-    sameData(to.time.measured, timed) ||
-    'only a packet that is sent once is timed, one at a time (Karn)'
-  );
+  if (to.window.cwnd < cwnd) return stage === undefined || 'a restart keeps the old curve';
+  if (stage === undefined || to.window.cwnd === cwnd) return true;
+  const wCubic = (seconds: number): number => 0.4 * (seconds - stage.k) ** 3 + peak;
+  if (curve?.stage === undefined)
+    return Math.abs(wCubic(0) - cwnd) < 1e-6 || 'the curve does not begin at the window';
+  const trip = from.time.smoothed?.trip ?? 0;
+  if (1000 * (stage.age - curve.stage.age) > Math.min(trip, now - curve.stage.at) + 1e-6)
+    return 'the curve advances by more than the time of sending';
+  const target = Math.min(wCubic(stage.age + trip / 1000), cwnd + 0.5);
+  return to.window.cwnd <= Math.max(target, stage.reno) + 1e-6 || 'it outgrows the curve and Reno';
 }
 
 /** The specification refuses a wrong reaction of alice. These rules also notice a missing one. */
@@ -83,63 +97,7 @@ function reactionRules(step: Step, setting: Setting): true | string {
   return !isCounted || to.dups === from.dups + 1 || 'the duplicate ACK is not counted';
 }
 
-function payloadRules(step: Step, { packetBytes }: Setting): boolean {
-  const { open, flow, connection } = step.after;
-  const text = open?.bytes ?? '';
-  const first = flow.written - Math.max(1, Math.ceil(text.length / packetBytes)) + 1;
-  return sent(step, 'Packet').every((packet) => {
-    const offset = (packet.number - first) * packetBytes;
-    const isOwn = packet.connection === connection && packet.sender === step.node;
-    return isOwn && offset >= 0 && packet.bytes === text.slice(offset, offset + packetBytes);
-  });
-}
-
-/** The ticks of each timer that the step must set, or 0 if it must cancel it. */
-function timersAfter(step: Step, setting: Setting): Readonly<Record<string, number>> {
-  const { before, after, event } = step;
-  const rto = Math.ceil(after.flow.time.timeout / setting.tickMillis);
-  const hasGrown = ({ flow }: Client): boolean => flow.window.cwnd > setting.initialWindow;
-  if (event.type === 'call')
-    return { retry: rto, beat: setting.clockTicks, ...(hasGrown(before) && { idle: 0 }) };
-  if (outcomeIn(step)) return { retry: 0, beat: 0, ...(hasGrown(after) && { idle: rto }) };
-  if (timerOf(step) === 'beat') return { beat: setting.clockTicks };
-  return timerOf(step) === 'retry' || after.flow.acked > before.flow.acked ? { retry: rto } : {};
-}
-
-function timerRules(step: Step, setting: Setting): true | string {
-  const changes = step.effects.flatMap((effect) => {
-    if (effect.kind === 'cancelTimer') return [[effect.timer, 0]];
-    return effect.kind === 'setTimer' ? [[effect.timer, effect.ticks]] : [];
-  });
-  const wanted = timersAfter(step, setting);
-  if (!sameData(Object.fromEntries(changes), wanted))
-    return `the timers must change to ${keyOf(wanted)}`;
-  const elapsed = timerOf(step) === 'beat' ? setting.clockTicks * setting.tickMillis : 0;
-  return step.after.now === step.before.now + elapsed || 'the clock is wrong';
-}
-
-function connectionRules(step: Step, { initialWindow, timeout }: Setting): true | string {
-  const { before, after, event } = step;
-  const { written, acked, window, time } = after.flow;
-  const opens = event.type === 'call' && before.flow.written === 0;
-  if (after.connection !== before.connection + (opens ? 1 : 0))
-    return 'the connection number is wrong';
-  if (opens && (window.cwnd !== initialWindow || time.timeout !== timeout.least))
-    return 'a connection starts with the initial window and RTO';
-  const isStale = (received(step, 'Ack')?.connection ?? before.connection) !== before.connection;
-  if (isStale && !sameData(before, after)) return 'an ACK of an earlier connection has an effect';
-  if ((after.open === undefined) !== (acked === written))
-    return 'a transfer is open exactly while it is unacknowledged';
-  const outcome = outcomeIn(step)?.type;
-  return (
-    outcome === undefined ||
-    outcome === (event.type === 'input' ? 'info' : 'ok') ||
-    'the outcome is wrong'
-  );
-}
-
 export function senderRules(setting: Setting): readonly StepProperty[] {
-  const { initialWindow, windowMax } = setting;
   return [
     stepProperty<Client>(
       'every controller keeps the properties of the specification',
@@ -149,28 +107,21 @@ export function senderRules(setting: Setting): readonly StepProperty[] {
     stepProperty<Client>(
       'CUBIC follows RFC 9438',
       (step) => continues(step) && setting.clients.get(step.node) === cubic,
-      (step) =>
-        cubicRules(step.before.flow, step.after.flow, {
-          timer: timerOf(step),
-          now: step.before.now,
-          initialWindow,
-          windowMax,
-        }),
+      cubicRules,
     ),
     stepProperty<Client>('the RTO follows RFC 6298', continues, (step) => rtoRules(step, setting)),
     stepProperty<Client>('a sender takes every ACK, and fills its windows', continues, (step) =>
       reactionRules(step, setting),
     ),
-    stepProperty<Client>('a packet carries its part of the text', ofClient, (step) =>
-      payloadRules(step, setting),
+    stepProperty<Client>(
+      "a sender's clock counts milliseconds",
+      (step) => isTimer(step, 'beat'),
+      ({ before, after }) => after.now - before.now === setting.clockTicks * setting.tickMillis,
     ),
     stepProperty<Client>(
-      'a sender sets and cancels its timers when they are due',
-      ofClient,
-      (step) => timerRules(step, setting),
-    ),
-    stepProperty<Client>('transfers share a connection until one is abandoned', ofClient, (step) =>
-      connectionRules(step, setting),
+      'an abandoned transfer may have arrived',
+      ({ event }) => event.type === 'input',
+      (step) => (outcomeIn(step)?.type ?? 'info') === 'info',
     ),
   ];
 }

@@ -1,12 +1,9 @@
 /** The settings that replay draws: two to four senders with similar names, windows, queues, timeouts and clocks. */
 import { defineSettings, similarNames } from 'lockstep/model';
-import {
-  congestionControl,
-  type Setting,
-} from '../../impl/congestion-control/congestion-control.ts';
+import type { Setting } from '../../impl/congestion-control/congestion-control.ts';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../impl/congestion-control/new-reno.ts';
-import { checksOf } from './properties.ts';
+import { clusterOf } from './scopes.ts';
 import { anything, packetsMax } from './workload.ts';
 
 /**
@@ -52,12 +49,11 @@ export const settings = defineSettings({
     const clients = new Map([['alice', newReno], ...cubics.map((name) => [name, cubic] as const)]);
     const setting: Setting = { ...windows, ...rest, clients };
     return {
-      protocol: congestionControl(setting),
+      protocol: clusterOf(setting),
       workload: anything(setting.packetBytes),
       settleEventsMax: settleEventsMax(setting),
       crashable: [...clients.keys()],
       survives: [cubics.slice(0, 1), ['alice']],
-      ...checksOf(setting),
       constants: {
         FirstWindow: windows.initialWindow,
         MaxWindow: windows.windowMax,

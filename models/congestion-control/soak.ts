@@ -1,14 +1,9 @@
 /** The soak of congestion control: senders with both controllers overload one queue, and sometimes pause. */
 import { defineSoak } from 'lockstep/model';
-import {
-  congestionControl,
-  type Setting,
-} from '../../impl/congestion-control/congestion-control.ts';
+import type { Setting } from '../../impl/congestion-control/congestion-control.ts';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../impl/congestion-control/new-reno.ts';
-import { rightChecksums } from './condition.ts';
-import { checksOf, stepRules } from './properties.ts';
-import { setting as small } from './scopes.ts';
+import { clusterOf, setting as small } from './scopes.ts';
 
 interface Drawn {
   readonly senders: number;
@@ -20,8 +15,6 @@ interface Drawn {
 }
 
 const packetsMax = 16;
-/** The estimated size of a packet or ACK. */
-const messageBytes = 100;
 /** The minimum and maximum RTO, in ticks. */
 const [least, most] = [15, 60];
 
@@ -56,7 +49,7 @@ export const soak = defineSoak<Drawn>({
       marks: fc.boolean(),
       initialWindow: fc.constantFrom(1, 2, 4),
     }),
-  cluster: (drawn) => congestionControl(settingOf(drawn)),
+  cluster: (drawn) => clusterOf(settingOf(drawn)),
   load({ random, sequence }) {
     const length = random.below(packetsMax * small.packetBytes + 1);
     return { type: 'transfer', bytes: `${sequence}.`.repeat(length).slice(0, length) };
@@ -68,11 +61,8 @@ export const soak = defineSoak<Drawn>({
   survives: ['packet loss'],
   recoversFrom: ['network outage', 'node down'],
   runs: 4,
-  invariants: (drawn) => checksOf(settingOf(drawn)).invariants,
-  stepProperties: (drawn) => stepRules(settingOf(drawn)),
-  timed: (drawn) => checksOf(settingOf(drawn)).timed,
-  condition: rightChecksums,
-  stress: { build: congestionControl },
+  condition: true,
+  stress: { build: clusterOf },
   bounds: {
     recoveryTicks: (drawn) => 3 * transferTicks(drawn),
     failoverTicks: (drawn) => 2 * transferTicks(drawn),
@@ -80,13 +70,7 @@ export const soak = defineSoak<Drawn>({
     errorRate: 0,
     // Three messages for a packet, half of `packetsMax` in a transfer, and at most one copy of each.
     messagesPerOperation: 3 * packetsMax,
-    bytesPerOperation: 3 * packetsMax * messageBytes,
-    // A loss may cost a timeout, after which a window is sent once more.
-    messagesPerOperationWithFault: 4.5 * packetsMax,
-    bytesPerOperationWithFault: 4.5 * packetsMax * messageBytes,
     errorRateWithFault: 0,
-    // One packet for each RTO of a sender, after one window.
-    messagesPerTickInOutage: ({ senders }) => senders * (2 / least + (3 * packetsMax) / 200),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

@@ -1,8 +1,18 @@
 /** The RFCs in numbers: formulas worked out by hand, and the tables of RFC 9438, section 5.1. */
 import { expect, test } from 'vitest';
-import type { Controller } from '../../../impl/congestion-control/controller.ts';
+import {
+  congestionControl,
+  type Setting,
+} from '../../../impl/congestion-control/congestion-control.ts';
+import {
+  afterIdle,
+  type Controller,
+  initialWindow,
+} from '../../../impl/congestion-control/controller.ts';
 import { cubic, timeToPeak, windowAt } from '../../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../../impl/congestion-control/new-reno.ts';
+import { setting } from '../../../models/congestion-control/scopes.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
 const first = { cwnd: 10, ssthresh: 1_000_000, credit: 0 };
 const acked = { count: 1, now: 0, trip: 100 };
@@ -78,3 +88,27 @@ test.each([
     expect(Math.abs(last / peak - 1)).toBeLessThan(0.03);
   },
 );
+
+test('the initial window depends on the packet size (RFC 6928, section 2)', () => {
+  expect([536, 1_460, 1_461, 2_000, 9_000].map(initialWindow)).toEqual([10, 10, 9, 7, 2]);
+});
+
+test('an idle restart never enlarges a window (RFC 5681, section 4.1)', () => {
+  expect([1, 4, 5].map((cwnd) => afterIdle({ ...first, cwnd }, 4).cwnd)).toEqual([1, 4, 4]);
+});
+
+test('invalid options are refused', () => {
+  expectRefusedOptions<Partial<Setting>>(
+    (options) => congestionControl({ ...setting, ...options }),
+    [
+      [{ queueMax: 0 }, 'queueMax must be a whole number'],
+      [{ timeout: { least: 0, most: 1 } }, 'timeout.least must be a whole number'],
+      [{ timeout: { least: 1, most: 1.5 } }, 'timeout.most must be a whole number'],
+      [{ dropPolicy: 'head' as never }, 'dropPolicy must be'],
+      [{ markThreshold: -1 }, 'must not be negative'],
+      [{ clockTicks: -1 }, 'must not be negative'],
+      [{ initialWindow: 17 }, 'initialWindow must be at most windowMax'],
+      [{ timeout: { least: 2, most: 1 } }, 'timeout.least must be at most timeout.most'],
+    ],
+  );
+});

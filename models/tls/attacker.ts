@@ -9,9 +9,11 @@ import {
   input,
   type Program,
   type Protocol,
+  sameData,
   type World,
 } from 'lockstep/model';
-import type { Message } from '../../impl/tls/message.ts';
+import type { Content, Message } from '../../impl/tls/message.ts';
+import { partsOfRecord, symbolic } from './symbolic.ts';
 
 const mallory = 'mallory';
 export const hers: readonly string[] = ['thief', 'fake', 'copy', mallory];
@@ -61,3 +63,28 @@ export function downgraded(message: Message): Message {
   );
   return { ...message, records };
 }
+
+/** What a faulty peer, which has the keys, may put in place of the last contents of a message. */
+const illegal: Readonly<Record<string, readonly Content[]>> = {
+  ServerHello: [{ type: 'Finished', mac: 'wrong' }],
+  Finished: [
+    { type: 'Finished', mac: 'wrong' },
+    { type: 'data', bytes: 'soon' },
+    { type: 'EndOfEarlyData' },
+  ],
+  Data: [{ type: 'NewSessionTicket', identity: 'from a client', nonce: '' }],
+};
+
+export function illegalVariants(message: Message): readonly Message[] {
+  const { type, source, records } = message;
+  const last = records.at(-1);
+  if (last?.type !== 'sealed' || (type === 'Data' && source.startsWith('shop'))) return [];
+  const { traffic, number, contents } = partsOfRecord(last.sealed);
+  return (illegal[type] ?? []).map((content) => {
+    const sealed = symbolic.seal(traffic, number, contents.with(-1, content));
+    return { ...message, records: records.with(-1, { ...last, sealed }) };
+  });
+}
+
+export const isIllegal = (message: Message | undefined): boolean =>
+  message !== undefined && illegalVariants(message).some((one) => sameData(one, message));

@@ -38,16 +38,12 @@ export function transplanted(answer: Message, hello: ClientHello): Message | und
   return { ...answer, records: [first, { type: 'sealed', sealed }] };
 }
 
-/** Mallory's Finished for the server. Its MAC covers `covered`, which may differ from the hello that the server got. */
-export function finishedBy(
-  answer: Message,
-  hello: ClientHello,
-  covered = hello,
-): Message | undefined {
+/** Mallory's Finished for the server. */
+export function finishedBy(answer: Message, hello: ClientHello): Message | undefined {
   const known = broken(answer, hello);
   if (known === undefined) return undefined;
   const { first, proofs, client } = known;
-  const sealed = symbolic.seal(client, 0, [finished(client, [covered, first, ...proofs])]);
+  const sealed = symbolic.seal(client, 0, [finished(client, [hello, first, ...proofs])]);
   const { source: dest, dest: source } = answer;
   return { ...answer, type: 'Finished', source, dest, records: [{ type: 'sealed', sealed }] };
 }

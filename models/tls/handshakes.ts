@@ -4,13 +4,13 @@ import type { ClientHello, Handshake, Message, ServerHello } from '../../impl/tl
 import { genuineIn, sentIn } from './attacker.ts';
 import { partsOfRecord, publicKey, secretIn, symbolic } from './symbolic.ts';
 
-export interface Said {
+interface Said {
   readonly share: number;
   readonly groups: ReadonlySet<string>;
   readonly ticket: number;
 }
 
-export interface Answered {
+interface Answered {
   readonly share: number;
   readonly group: string;
   readonly certificate: string;

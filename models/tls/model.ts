@@ -1,10 +1,10 @@
 /** TLS: what is checked, the expected results, and how much must happen to count as evidence. */
-
 import { defineModel, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, timed } from './properties.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { recordMapping } from './record-mapping.ts';
 import { recorded } from './recorded.ts';
 import { rotationInvariant, rotationProperties } from './rotation.ts';
@@ -12,7 +12,6 @@ import { refinedRotation } from './rotation-mapping.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedMiddle, refinedResumed, replayed, running, settings } from './scopes.ts';
 import { soak } from './soak.ts';
-import { stepProperties } from './step-properties.ts';
 import { secureStreams } from './streams.ts';
 import { settled } from './workload.ts';
 
@@ -43,6 +42,16 @@ export const model = defineModel({
     'MCTlsRecordLiveness.cfg',
     'MCTlsRotation.cfg',
     { file: 'MCTlsRotationDebugOne.cfg', expect: { violation: 'DebugOne', states: 9 } },
+    ...brokenConfigs({
+      'MCTlsHandshakeBrokenExpired.cfg': 'ServerAuthInv',
+      'MCTlsHandshakeBrokenUnbound.cfg': 'EarlyAuthInv',
+      'MCTlsHandshakeBrokenResent.cfg': 'EarlyAtMostOnceInv',
+      'MCTlsHandshakeBrokenTransported.cfg': 'ForwardSecrecyInv',
+      'MCTlsHandshakeBrokenNoTimeout.cfg': 'HandshakeEndsProp',
+      'MCTlsRotationBrokenLate.cfg': 'RotationNeverGapsInv',
+      'MCTlsRecordBrokenAnyNumber.cfg': 'RecordsInOrderPrefixInv',
+      'MCTlsRecordBrokenOneKey.cfg': 'RecordsInOrderPrefixInv',
+    }),
   ],
   mapping,
   mappings: [{ mapping: recordMapping, config: 'MCTlsRecordReplay.cfg' }],

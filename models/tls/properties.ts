@@ -1,14 +1,23 @@
-/** Checks of the limits that the specifications leave out: capacity, record sizes, key updates and the idle timeout. */
+/** What the specifications leave out: limits, the idle timeout, data in records, tickets, dates and refusals. */
 import {
-  type Event,
   type NodeInvariant,
+  type NodeStep,
   nodeInvariant,
   notBefore,
+  type StepProperty,
+  sameData,
+  stepProperty,
   type TimedProperty,
+  type TimedStep,
   within,
 } from 'lockstep/model';
+import type { Connection } from '../../impl/tls/connection.ts';
 import type { Host } from '../../impl/tls/host.ts';
-import type { Message } from '../../impl/tls/message.ts';
+import type { Content, Message } from '../../impl/tls/message.ts';
+import type { Operation } from '../../impl/tls/tls.ts';
+import { outcomeIn } from '../lib/step-io.ts';
+import { isGenuine, isIllegal } from './attacker.ts';
+import { partsOfRecord, symbolic } from './symbolic.ts';
 
 /** The attacker is a node too, and has no state. */
 const isHost = (state: Host | null): boolean => state !== null;
@@ -22,25 +31,10 @@ export const invariants: readonly NodeInvariant[] = [
   nodeInvariant<Host>('unread data is within its limit', isHost, ({ connections, setting }) =>
     [...connections.values()].every(({ arrived }) => arrived.length <= setting.unreadBytes),
   ),
-  nodeInvariant<Host>(
-    'a key is updated when it has sealed its records',
-    isHost,
-    ({ connections, setting }) =>
-      [...connections.values()].every(
-        ({ handshake, writes }) =>
-          handshake !== undefined || (writes?.number ?? 0) <= setting.recordsPerKey,
-      ),
-  ),
 ];
 
-interface Step {
-  readonly event: Event;
-  readonly before: Host | undefined;
-  readonly after: Host | undefined;
-}
-
 /** The connections that a step has used: it has replaced their state. */
-function used({ before, after }: Step): readonly string[] {
+function used({ before, after }: TimedStep<Host>): readonly string[] {
   return [...(after?.connections ?? [])].flatMap(([id, connection]) =>
     before?.connections.get(id) === connection ? [] : [id],
   );
@@ -49,7 +43,7 @@ function used({ before, after }: Step): readonly string[] {
 const idleTicks = ({ setting }: Host): number => setting.idleTicks ?? Number.POSITIVE_INFINITY;
 
 /** A message that leaves the state as it is counts as activity too. */
-const active = (step: Step): readonly string[] => [
+const active = (step: TimedStep<Host>): readonly string[] => [
   ...used(step),
   ...(step.event.type === 'deliver' ? [(step.event.message as Message).connection] : []),
 ];
@@ -71,4 +65,166 @@ export const timed: readonly TimedProperty[] = [
     forbids: ({ event }) => event.type === 'timer' && event.timer,
     ticks: idleTicks,
   }),
+];
+
+type Step = NodeStep<Host>;
+
+const sent = ({ effects }: Step, ...types: readonly Message['type'][]): readonly Message[] =>
+  effects
+    .flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []))
+    .filter(({ type }) => types.includes(type));
+
+const messageIn = ({ event, before }: Step) =>
+  event.type === 'deliver' && before !== null ? (event.message as Message) : undefined;
+
+function callIn<Type extends Operation['type']>({ event }: Step, type: Type) {
+  const operation = event.type === 'call' ? (event.operation as Operation) : undefined;
+  return operation?.type === type ? (operation as Extract<Operation, { type: Type }>) : undefined;
+}
+
+const opened = (messages: readonly Message[]) =>
+  messages.flatMap(({ records }) =>
+    records.flatMap((record) => (record.type === 'sealed' ? partsOfRecord(record.sealed) : [])),
+  );
+const dataIn = (contents: readonly Content[]): string =>
+  contents.map((content) => (content.type === 'data' ? content.bytes : '')).join('');
+
+/** The connection that a message is for, before and after the step. */
+function endsOf(step: Step): readonly (Connection | undefined)[] {
+  const id = messageIn(step)?.connection ?? '';
+  return [step.before?.connections.get(id), step.after?.connections.get(id)];
+}
+
+/** Whether a message begins with the very record that its connection expects. */
+function isNextRecord(step: Step): boolean {
+  const message = messageIn(step);
+  const [record] = message?.records ?? [];
+  if (message === undefined || record?.type !== 'sealed') return false;
+  const { traffic, number } = partsOfRecord(record.sealed);
+  return sameData(endsOf(step)[0]?.reads ?? null, { traffic, number });
+}
+
+const isHello = (step: Step): boolean =>
+  messageIn(step)?.records[0]?.type === 'ClientHello' && endsOf(step)[0] === undefined;
+
+const isConnected = (step: Step): boolean =>
+  sent(step, 'Finished').length > 0 && step.before !== null;
+
+/** The client accepts the ServerHello, and rejects a later record of the same message. */
+function failsAfterServerHello(step: Step): boolean {
+  const outcome = outcomeIn(step);
+  if (outcome?.type !== 'fail' || messageIn(step)?.records[0]?.type !== 'ServerHello') return false;
+  return outcome.reason !== 'illegal_parameter';
+}
+
+export const stepProperties: readonly StepProperty[] = [
+  stepProperty<Host>(
+    'the next record is accepted, unless it is fatal or too much',
+    (step) => isNextRecord(step) && isGenuine(messageIn(step) as Message),
+    (step) => {
+      const [was, is] = endsOf(step);
+      const contents = opened([messageIn(step) as Message]).flatMap((record) => record.contents);
+      const arrived = (was?.arrived ?? '') + dataIn(contents);
+      const isFatal = contents.some((one) => one.type === 'alert' && one.alert !== 'close_notify');
+      if (isFatal) return is === undefined && sent(step, 'Alert').length === 0;
+      return arrived.length > step.before.setting.unreadBytes
+        ? is === undefined
+        : is?.arrived === arrived;
+    },
+  ),
+  stepProperty<Host>(
+    'records and keys stay within their limits',
+    (step) => step.before !== null && sent(step, 'Data').length > 0,
+    (step) => {
+      const { recordBytes, recordsPerKey } = step.before.setting;
+      return opened(sent(step, 'Data')).every(
+        ({ number, contents }) =>
+          contents[0]?.type === 'KeyUpdate' ||
+          (number < recordsPerKey && dataIn(contents).length <= recordBytes),
+      );
+    },
+  ),
+  stepProperty<Host>(
+    'a record that breaks the rules of the handshake aborts the connection',
+    (step) => isIllegal(messageIn(step)) && (isNextRecord(step) || isConnected(step)),
+    (step) => endsOf(step)[1] === undefined,
+  ),
+  stepProperty<Host>(
+    'after the handshake, a record that fails to decrypt aborts the connection',
+    (step) => {
+      const [was] = endsOf(step);
+      const isOpen = was?.reads !== undefined && was.handshake === undefined;
+      return isOpen && messageIn(step)?.records[0]?.type === 'sealed' && !isNextRecord(step);
+    },
+    (step) => endsOf(step)[1] === undefined,
+  ),
+  stepProperty<Host>(
+    'a local failure sends a fatal alert, and a truncation aborts',
+    (step) => messageIn(step) !== undefined && endsOf(step)[0] !== undefined,
+    (step) => {
+      const [was, is] = endsOf(step);
+      const message = messageIn(step) as Message;
+      if (is !== undefined) return !message.isLast || (is.reads === undefined && !is.handshake);
+      const mayBeFromPeer = message.isLast || message.type === 'Alert';
+      const hasKeys = was?.writes !== undefined || failsAfterServerHello(step);
+      return mayBeFromPeer || !hasKeys || sent(step, 'Alert').length === 1;
+    },
+  ),
+
+  stepProperty<Host>(
+    'a server with room answers, and resumes exactly if it knows the ticket',
+    isHello,
+    (step) => {
+      const { connections, setting, credentials, issued, count } = step.before;
+      const [hello] = messageIn(step)?.records ?? [];
+      const [reply] = sent(step, 'ServerHello', 'Alert');
+      const isFull = connections.size >= setting.capacity || count === setting.handshakesMax;
+      if (isFull || credentials.length === 0) return reply === undefined;
+      const [answer] = reply?.records ?? [];
+      if (hello?.type !== 'ClientHello' || answer?.type !== 'ServerHello')
+        return reply !== undefined;
+      const identity = hello.identities[0] ?? '';
+      return answer.isResumed === issued.has(identity) && !step.after.issued.has(identity);
+    },
+  ),
+  stepProperty<Host>(
+    'a client offers a ticket once, and only before it expires',
+    (step) => callIn(step, 'connect') !== undefined && sent(step, 'ClientHello').length > 0,
+    (step) => {
+      const { name = '', early = '' } = callIn(step, 'connect') ?? {};
+      const ticket = step.before.tickets.get(name);
+      const identities =
+        ticket !== undefined && step.before.today <= ticket.until ? [ticket.identity] : [];
+      const hellos = sent(step, 'ClientHello');
+      const [hello] = hellos[0]?.records ?? [];
+      const data = dataIn(opened(hellos).flatMap(({ contents }) => contents));
+      return (
+        hello?.type === 'ClientHello' &&
+        sameData(hello.identities, identities) &&
+        data === (identities.length > 0 ? early : '') &&
+        !step.after.tickets.has(name)
+      );
+    },
+  ),
+  stepProperty<Host>(
+    'tickets expire with the certificate, within a week, and resuming adds no time',
+    isConnected,
+    (step) => {
+      const [was, is] = endsOf(step);
+      const { today } = step.before;
+      const contents = opened([messageIn(step) as Message]).flatMap((record) => record.contents);
+      const { chain } = contents.find((content) => content.type === 'Certificate') ?? {};
+      const { from = today, until = was?.ticketsUntil ?? 0 } =
+        (chain && symbolic.inspect(chain, '')) ?? {};
+      const isValid = chain === undefined || (from <= today && today <= until);
+      return isValid && (is?.ticketsUntil ?? 0) <= Math.min(until, today + 7);
+    },
+  ),
+  stepProperty<Host>(
+    'a new ticket is stored, and evicts another only from a full table',
+    (step) => step.before !== null && sent(step, 'Ticket').length > 0,
+    ({ before, after }) =>
+      after.issued.size === Math.min(before.issued.size + 1, before.setting.capacity) &&
+      [...after.issued.keys()].some((identity) => !before.issued.has(identity)),
+  ),
 ];

@@ -85,12 +85,6 @@ export const soak = defineSoak({
     errorRateWithFault: {
       waived: 'clients keep trying the dead server; failoverTicks bounds the delay',
     },
-    // Eight messages for a session, in which both ends succeed.
-    messagesPerOperation: 5,
-    // At most every second session is sent to the dead server, and costs no more than one that succeeds.
-    messagesPerOperationWithFault: 2 * 5,
-    // A client sends at most three messages with each call, and each may get an alert.
-    messagesPerTickInOutage: (6 * clients.length) / thinkTicks[0],
     bytesPerOperation: symbolicSize,
     bytesPerOperationWithFault: symbolicSize,
     messagesPerTickAtRest: 0,

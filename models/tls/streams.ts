@@ -5,7 +5,8 @@
 import type { Condition, RecordedOperation, World } from 'lockstep/model';
 import type { Connected } from '../../impl/tls/host.ts';
 import type { Operation, Received } from '../../impl/tls/tls.ts';
-import { readByMallory, sealedTwice } from './secrecy.ts';
+import { genuineIn, hers } from './attacker.ts';
+import { canMake, keyOfRecord, placeOfRecord } from './symbolic.ts';
 
 /** What one end did with one session. */
 interface End {
@@ -156,3 +157,35 @@ export const completeDelivery: Condition = {
     return { verdict: 'violation', broken: 'all that was written', words };
   },
 };
+
+/** Secrets have the names of their nodes: `<fake 2 Strong>`. */
+const isHers = (secret: string) => hers.some((node) => secret.startsWith(`<${node} `));
+
+/** The first record of a client that Mallory can open. She gets all tickets at the end, so only 0-RTT data is exempt from forward secrecy. */
+function readByMallory(world: World): string | undefined {
+  for (const { source, records } of genuineIn(world)) {
+    if (!world.protocol.clients.includes(source) || source.startsWith('shop')) continue;
+    for (const record of records) {
+      if (record.type !== 'sealed') continue;
+      const key = keyOfRecord(record.sealed);
+      const hasTickets = !key.includes('c e traffic');
+      if (!record.sealed.includes('"type":"data"')) continue;
+      if (canMake(key, { isHers, broken: 'Weak', hasTickets })) return record.sealed;
+    }
+  }
+  return undefined;
+}
+
+/** A key and sequence number that were used for two different records. */
+function sealedTwice(world: World): string | undefined {
+  const seen = new Map<string, string>();
+  for (const { records } of genuineIn(world)) {
+    for (const record of records) {
+      if (record.type !== 'sealed') continue;
+      const place = placeOfRecord(record.sealed);
+      if ((seen.get(place) ?? record.sealed) !== record.sealed) return place;
+      seen.set(place, record.sealed);
+    }
+  }
+  return undefined;
+}

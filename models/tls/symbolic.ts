@@ -67,7 +67,7 @@ export const keyOfRecord = (sealed: string): string => sealed.slice(sealed.lastI
 export const placeOfRecord = (sealed: string): string =>
   sealed.slice(sealed.lastIndexOf(' | ', sealed.lastIndexOf(' | ') - 1));
 
-export interface Knowledge {
+interface Knowledge {
   /** Secrets that she has made, or stolen. */
   readonly isHers: (secret: string) => boolean;
   /** A group that she can break. */

@@ -16,8 +16,9 @@ import type { Credential } from '../../impl/tls/connection.ts';
 import type { Host } from '../../impl/tls/host.ts';
 import type { Message } from '../../impl/tls/message.ts';
 import type { Operation } from '../../impl/tls/tls.ts';
-import { downgraded, genuineIn, say, sentIn } from './attacker.ts';
-import { finishedBy, transplanted } from './downgrade-attack.ts';
+import { pickerOf } from '../lib/picker.ts';
+import { downgraded, genuineIn, illegalVariants, isGenuine, say, sentIn } from './attacker.ts';
+import { finishedBy, transplanted, withoutProofs } from './downgrade-attack.ts';
 import { agreedIn } from './handshakes.ts';
 
 const ask = (node: string, operation: Operation): Event => call(node, operation);
@@ -61,10 +62,11 @@ function calls(world: World, callsMax: number, reuses: boolean): readonly Event[
 }
 
 /** Only one message is attacked at a time, so that attacks do not crowd out the other events. */
-export function attacks(world: World): readonly Event[] {
-  const all = genuineIn(world);
+function attacks(world: World): readonly Event[] {
+  const inFlight = (world.network.inFlight as readonly Message[]).filter(isGenuine);
+  const all = inFlight.length > 0 && world.time % 3 > 0 ? inFlight : genuineIn(world);
   const message = all[world.time % all.length];
-  return message === undefined ? [] : attacksWith(world, message).map(say);
+  return message ? [...attacksWith(world, message), ...illegalVariants(message)].map(say) : [];
 }
 
 function attacksWith(world: World, message: Message): readonly Message[] {
@@ -72,13 +74,17 @@ function attacksWith(world: World, message: Message): readonly Message[] {
   const [hello] = message.records;
   if (hello?.type === 'ClientHello') {
     const others = ['thief', 'fake', 'copy', 'shop', 'shop2'].filter((server) => server !== dest);
-    return [downgraded(message), ...others.map((server) => ({ ...message, dest: server }))];
+    return [
+      downgraded(message),
+      withoutProofs(message) ?? message,
+      ...others.map((server) => ({ ...message, dest: server })),
+    ];
   }
   if (type === 'ServerHello') {
     const said = genuineIn(world).find((one) => one.connection === connection);
     const [first] = said?.records ?? [];
     const forged = first?.type === 'ClientHello' && transplanted(message, first);
-    return forged ? [forged] : [];
+    return forged ? [forged] : [{ ...message, records: [], isLast: true }];
   }
   // A reflection, a replay and a truncation.
   return [
@@ -88,12 +94,10 @@ function attacksWith(world: World, message: Message): readonly Message[] {
   ];
 }
 
-/** A client's date moves on, until the certificate has expired. */
-function laterDays(world: World): readonly Event[] {
-  return ['alice', 'bob'].flatMap((node) => {
-    const day = hostOf(world, node)?.today;
-    return day === undefined || day > 20 ? [] : [today(node, day + (day < 17 ? 7 : 1))];
-  });
+/** A client's date changes to one at which a ticket or the certificate is just valid, or just invalid. */
+function otherDays(world: World): readonly Event[] {
+  const day = pickerOf(world)([9, 10, 17, 17, 18, 20, 20, 20.125]);
+  return ['alice', 'bob'].filter((node) => hostOf(world, node)).map((node) => today(node, day));
 }
 
 /** Mallory may attack once in `attackEvents` events. */
@@ -104,7 +108,7 @@ export function anything(
   return (world: World): readonly Event[] => [
     ...calls(world, callsMax, reuses),
     ...(world.time % attackEvents === 0 ? attacks(world) : []),
-    ...(hasDates && world.time % 9 === 0 ? laterDays(world) : []),
+    ...(hasDates && world.time % 9 === 0 ? otherDays(world) : []),
     ...giveUpAfter(world, 40),
   ];
 }

@@ -2,6 +2,7 @@
 import { defineModel, type WorldOptions } from 'lockstep/model';
 import { timeoutTimer } from '../../impl/http/client.ts';
 import { http } from '../../impl/http/http.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { withoutTimers } from '../lib/rewritten-effects.ts';
 import { lesson } from './lesson.ts';
@@ -60,6 +61,14 @@ export const model = defineModel({
     },
     'MCPreconditions.cfg',
     { file: 'MCPreconditionsBrokenWeak.cfg', expect: { violation: 'MatchProtectsInv' } },
+    ...brokenConfigs({
+      'MCHttpConnectionBrokenNoTimeout.cfg': 'EveryRequestTerminatesProp',
+      'MCPreconditionsBrokenText.cfg': 'MatchSufficesInv',
+      'MCHttpConnectionBrokenCreateAgain.cfg': 'AtMostOnceInv',
+      'MCPreconditionsBrokenDateFirst.cfg': 'NotModifiedIsTrueInv',
+      'MCRequestFramingBrokenTeCl.cfg': 'NoCapturedRequestInv',
+      'MCRequestFramingBrokenTeTe.cfg': 'OneFramingInterpretationInv',
+    }),
   ],
   mapping,
   mappings: [{ mapping: preconditionMapping, config: 'MCPreconditionsReplay.cfg' }],

@@ -28,10 +28,11 @@ export const served = (call: Event): readonly (Event | Move)[] => {
   return [call, ...arrive(`Request ${client}`), done(client), ...arrive(`Response ${client}`)];
 };
 
-/** `alice: 200 "1"`, or the reason why the outcome is unknown, for each call in order. */
+/** `alice: 200 "1"` or `alice: unknown`, for each call in order. */
 export function summary({ world }: FinishedRun): string {
   const results = world.history.map(({ process, outcome }) => {
-    if (outcome?.type !== 'ok') return `${process}: ${outcome?.reason}`;
+    if (outcome?.type !== 'ok')
+      return `${process}: ${outcome?.type === 'info' ? 'unknown' : outcome?.type}`;
     return `${process}: ${showResponse(outcome.output as Response)}`;
   });
   return results.join('; ');

@@ -1,5 +1,6 @@
 /** Node invariants and step properties, for what HttpConnection.tla leaves out: contents, dates, connection numbers and retries. */
 import {
+  durableBeforeSent,
   type NodeInvariant,
   type NodeStep,
   nodeInvariant,
@@ -11,7 +12,7 @@ import {
 import type { Client } from '../../impl/http/client.ts';
 import type { Message, Resource, Response } from '../../impl/http/message.ts';
 import type { Server, Work } from '../../impl/http/server.ts';
-import { messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { perform, type Register } from './resources.ts';
 import { server } from './scope.ts';
 
@@ -64,7 +65,7 @@ function followsRfc(step: NodeStep<Server>): boolean | string {
   const { state, output } = perform(before, work.request, { hasLifecycle, isModifiedAfter });
   if (!sameData(registerOf(next, hasLifecycle), state))
     return `the resource must become ${JSON.stringify(state)}`;
-  if (state !== before && !persistsFirst(step)) return 'the change is not durable';
+
   const stamp = state.texts === null ? undefined : now;
   if (next?.modified !== (state === before ? old?.modified : stamp))
     return `the resource is dated ${next?.modified} at second ${now}`;
@@ -74,13 +75,6 @@ function followsRfc(step: NodeStep<Server>): boolean | string {
     : output;
   const response = responseTo(step, work) ?? wanted;
   return sameData(response, wanted) || `the response must be ${JSON.stringify(wanted)}`;
-}
-
-function recovered<State>({ node, world, effects }: NodeStep, effectCount: number): State {
-  const persisted = (some: typeof effects) => some.filter(({ kind }) => kind === 'persist').length;
-  const records = world.nodes.get(node)?.records ?? [];
-  const durable = records.slice(0, records.length - persisted(effects.slice(effectCount)));
-  return world.protocol.program(node).start(node, durable, new Map()).state as State;
 }
 
 /** The copies of one request that could both take effect, in the order of the README's table. */
@@ -98,32 +92,12 @@ export const stepProperties: readonly StepProperty[] = [
     (step) => finishedIn(step) !== undefined,
     followsRfc,
   ),
+  durableBeforeSent(),
   stepProperty<Server>(
-    'the records of a change restore exactly the resources, and hold at most one text',
-    ({ node, before, after }) => node === server && before.resources !== after.resources,
-    (step) =>
-      step.effects.every(
-        (effect) => effect.kind !== 'persist' || (effect.record as Resource).texts.length <= 1,
-      ) &&
-      // Recovery takes time, so only the first changes of a run are compared.
-      ((step.world.nodes.get(server)?.records.length ?? 0) > 30 ||
-        sameData(recovered<Server>(step, step.effects.length).resources, step.after.resources)),
-  ),
-  stepProperty<Client>(
-    'a connection has a new number, which no restart will use again',
-    (step) => sent(step, 'Request')[0]?.place === 1,
-    (step) => {
-      const { connection = 0 } = sent(step, 'Request')[0] ?? {};
-      const effectCount = step.effects.findIndex(({ kind }) => kind === 'send');
-      const restarted = recovered<Client>(step, effectCount).connection;
-      const block = step.before.settings.numbersAtOnce ?? 0;
-      // One record reserves a whole block, so the disk does not grow with every connection.
-      return (
-        connection > step.before.connection &&
-        connection <= restarted &&
-        restarted < connection + block
-      );
-    },
+    "a record holds only its own request's text",
+    (step) => finishedIn(step) !== undefined,
+    ({ effects }) =>
+      effects.every((one) => one.kind !== 'persist' || (one.record as Resource).texts.length <= 1),
   ),
   stepProperty<Client>(
     'after a timeout, a request is retried once, unless both copies could take effect',

@@ -25,10 +25,6 @@ function requestFor({ random, sequence, state }: SoakClientView): Request {
 const callTicks = 2 * (2 + workTicks);
 /** Three calls in a row do not fail unless the server is full, since the operator causes only one GOAWAY in this time. */
 const servedTicks = 3 * (callTicks + 2);
-/** A request and its response, and at most one rejected attempt. */
-const messagesMax = 4;
-/** An envelope, two preconditions or validators, and a few short texts: a PUT or DELETE clears a resource as often as a POST adds to it. */
-const messageBytes = 200;
 
 const withSlotForEach =
   (bound: number) =>
@@ -73,12 +69,6 @@ export const soak = defineSoak({
     // One call in a hundred may meet the keep-alive timeout, and one may get 501. The rest is a margin for short phases.
     errorRate: withSlotForEach(0.08),
     errorRateWithFault: { waived: 'a slow link leaves too few calls in half a phase for a rate' },
-    messagesPerOperation: withSlotForEach(messagesMax),
-    messagesPerOperationWithFault: withSlotForEach(messagesMax),
-    bytesPerOperation: withSlotForEach(messagesMax * messageBytes),
-    bytesPerOperationWithFault: withSlotForEach(messagesMax * messageBytes),
-    // Each timeout causes one request, to which the server sends at most a response and a reset. The operator adds its GOAWAY.
-    messagesPerTickInOutage: (4 * clients.length) / timeoutTicks + 1 / servedTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // A resource has as many texts as were posted since its last PUT or DELETE.

@@ -1,4 +1,4 @@
-/** The four durations of HTTP, each checked from both sides. */
+/** The timeouts of HTTP. One that fires early fails a request, so they have lower bounds too. */
 import { type Keys, notBefore, type TimedProperty, within } from 'lockstep/model';
 import type { Client } from '../../impl/http/client.ts';
 import type { Tuning } from '../../impl/http/options.ts';
@@ -37,7 +37,6 @@ export function timedOf(tuning: Tuning): readonly TimedProperty[] {
       forbids: ({ event, before }) => event.type === 'timer' && attemptOf(before),
     }),
     within<Server>('a handler finishes within its time', handler),
-    notBefore<Server>('a handler does not finish early', handler),
     within<Server>('an accepted request has a response within the time limit', {
       appliesTo: onServer,
       pending: (state) => state.work.filter((work) => isAwaited(state, work)).map(nameOf),

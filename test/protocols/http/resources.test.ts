@@ -1,12 +1,14 @@
-/** The sequential object of HTTP must reject lost updates and duplicated requests, and nothing else. */
+/** The sequential object rejects lost updates and duplicated requests, and nothing else. Invalid options are refused. */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
 import { toHistory } from '../../../harness/conformance/replay/operations.ts';
 import type { Operation } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
+import { http } from '../../../impl/http/http.ts';
 import type { Request, Response } from '../../../impl/http/message.ts';
 import { model } from '../../../models/http/model.ts';
 import { resourcesOf } from '../../../models/http/resources.ts';
+import { clients, server } from '../../../models/http/scope.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
 const resources = resourcesOf({ hasLifecycle: false });
@@ -60,3 +62,10 @@ const onlyIfAnswered: Condition = {
 test('the next stronger condition fails in a generated history: a request without a response can take effect', () => {
   expect(brokenByChance(model.replay, onlyIfAnswered)).toBe('no effect without a response');
 });
+
+test.each(['workMax', 'timeoutTicks', 'workTicks', 'limitTicks', 'idleTicks', 'secondTicks'])(
+  '%s must be positive',
+  (name) => {
+    expect(() => http({ clients, server, workMax: 1, [name]: 0 })).toThrow(name);
+  },
+);

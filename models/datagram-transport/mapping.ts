@@ -1,11 +1,13 @@
 /** The mapping to specs/datagram-transport/DatagramTransport.tla. A step of the code is an action, and then one for each packet. */
-import { type ActionOf, defineSignature, type MappingContext } from 'lockstep/model';
+import { type ActionOf, defineSignature, type MappingContext, setupOf } from 'lockstep/model';
 import type { Operation } from '../../impl/datagram-transport/endpoint.ts';
+import type { Settings } from '../../impl/datagram-transport/options.ts';
 import type { Frame, Message, Packet } from '../../impl/datagram-transport/packet.ts';
 import { type Endpoint, newEndpoint } from '../../impl/datagram-transport/state.ts';
+import { cached } from '../lib/cached.ts';
 import { outcomeIn } from '../lib/step-io.ts';
-import { cached, identityIn, numbersIn, packetsIn, triggerOf } from './observations.ts';
-import { endpointIn, neverSent, nodes, settingsIn } from './scopes.ts';
+import { identityIn, numbersIn, packetsIn, triggerOf } from './observations.ts';
+import { endpointIn, neverSent, nodes } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'DatagramTransport',
@@ -93,7 +95,8 @@ export const mapping = spec.mapping({
       Object.fromEntries(nodes.map((node) => [node, part(node)]));
     const halves = (node: string) =>
       halvesOf(
-        endpointIn(world, node) ?? newEndpoint(node, identityIn(world, node), settingsIn(world)),
+        endpointIn(world, node) ??
+          newEndpoint(node, identityIn(world, node), setupOf<Settings>(world)),
       );
     return {
       connection: each((node) => (endpointIn(world, node) ?? identityIn(world, node)).connection),

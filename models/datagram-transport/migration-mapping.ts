@@ -2,7 +2,8 @@
 import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import { bytesOf, type Message, type Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';
-import { cached, identityIn, numbersIn, packetsIn, triggerOf } from './observations.ts';
+import { cached } from '../lib/cached.ts';
+import { identityIn, numbersIn, packetsIn, triggerOf } from './observations.ts';
 import { endpointIn } from './scopes.ts';
 
 const spec = defineSignature({

@@ -3,39 +3,21 @@ import { defineModel, defineSettings, type Protocol, usualFaults } from 'lockste
 import { type Limits, type Settings, settingsOf } from '../../impl/datagram-transport/options.ts';
 import type { Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { withManualTimers } from '../lib/manual-timers.ts';
 import { inOrder } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { migrationMapping } from './migration-mapping.ts';
 import { mutants } from './mutants.ts';
-import {
-  acceptanceProperty,
-  invariantsOf,
-  roundTripProperty,
-  stepPropertiesOf,
-} from './properties.ts';
+import { invariantsOf, stepPropertiesOf, timedOf } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { connection, constantsOf, drawSettings, replayed, settingsFor } from './scopes.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { type Bounds, exhaustive, exhaustiveMigration, settled, workload } from './workload.ts';
 
 const config = (name: string): string => `MCDatagramTransport${name}.cfg`;
-
-function checksOf(own: Settings) {
-  return {
-    invariants: invariantsOf(own),
-    stepProperties: [
-      ...stepPropertiesOf(own),
-      roundTripProperty(own),
-      // Refinement checks it by itself, and `withFewReplies` ignores packets.
-      acceptanceProperty(({ world }) => world.options.network !== 'set'),
-    ],
-    timed: timedOf(own),
-  };
-}
 
 /** These scopes are so small that the congestion window never holds a frame back. The specification has none. */
 function refined(name: string, limits: Partial<Limits>, bounds: Bounds) {
@@ -94,10 +76,17 @@ export const model = defineModel({
     'MCMigration.cfg',
     { file: config('DebugOvertaking'), expect: { violation: 'DebugOvertakingStream' } },
     { file: 'MCMigrationDebugMigrated.cfg', expect: { violation: 'DebugMigrated' } },
+    ...brokenConfigs({
+      'MCMigrationBrokenOldToken.cfg': 'MigrationOnlyValidatedInv',
+    }),
   ],
   mapping,
   mappings: [{ mapping: migrationMapping, config: 'MCMigrationReplay.cfg' }],
-  ...checksOf(replayed),
+  checks: (own: Settings) => ({
+    invariants: invariantsOf(own),
+    stepProperties: stepPropertiesOf(own),
+    timed: timedOf(own),
+  }),
   soak,
   messageChecks: {},
   fairness: {
@@ -119,7 +108,7 @@ export const model = defineModel({
       draw: drawSettings,
       scope(drawn) {
         const own = settingsFor(drawn);
-        return { protocol: connection(own), constants: constantsOf(own), ...checksOf(own) };
+        return { protocol: connection(own), constants: constantsOf(own) };
       },
     }),
     crashesMax: 2,

@@ -31,6 +31,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     spec: brokenSpec('MCDatagramTransportBrokenSharedBuffer.cfg', 'NoHeadOfLineAcrossStreamsInv'),
+    demonstration: 'a lost packet blocks only its own stream',
   },
   {
     name: 'snapshots are applied in the order of their arrival',
@@ -39,8 +40,8 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(file('receiver'), 'afterSnapshot', 'sequence > endpoint', 'sequence !== endpoint'),
     ],
-    shownBy: 'a late snapshot does not replace a newer one',
     spec: brokenSpec('MCDatagramTransportBrokenArrivalOrder.cfg', 'SnapshotMonotoneProp'),
+    demonstration: 'a late snapshot does not replace a newer one',
   },
   {
     name: 'an acknowledgement of a packet that was never sent is believed',
@@ -69,6 +70,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     spec: brokenSpec('MCMigrationBrokenUnvalidated.cfg', 'MigrationOnlyValidatedInv'),
+    demonstration: 'a forged address gets challenges, and no data',
   },
   {
     name: 'the amplification limit is counted for the connection',
@@ -76,13 +78,6 @@ export const mutants: readonly Mutant[] = [
     harm: 'A victim whose address was forged receives far more bytes than were sent in its name.',
     code: [patch(file('migration'), 'observe', 'budget: earned', 'budget: earned * packet.number')],
     spec: brokenSpec('MCMigrationBrokenSharedBudget.cfg', 'AntiAmplificationInv'),
-  },
-  {
-    name: 'the echo of an earlier challenge validates a new address',
-    source: 'RFC 9000, section 8.2.3',
-    harm: 'A delayed response redirects the traffic to a victim.',
-    code: [patch(file('migration'), 'observe', ' && frame.token >= candidate.firstToken', '')],
-    spec: brokenSpec('MCMigrationBrokenOldToken.cfg', 'MigrationOnlyValidatedInv'),
   },
   {
     name: 'a restart keeps the connection ID',

@@ -2,15 +2,7 @@
 import type { Effect, Event, World } from 'lockstep/model';
 import type { Message, Packet, Range } from '../../impl/datagram-transport/packet.ts';
 import type { Identity } from '../../impl/datagram-transport/state.ts';
-
-/** An object is converted once, because most of a world stays the same in a step. */
-export function cached<Key extends object, T>(convert: (key: Key) => T): (key: Key) => T {
-  const cache = new WeakMap<Key, T>();
-  return (key) => {
-    if (!cache.has(key)) cache.set(key, convert(key));
-    return cache.get(key) as T;
-  };
-}
+import { cached } from '../lib/cached.ts';
 
 export const numbersIn = cached(
   (ranges: readonly Range[]): ReadonlySet<number> =>

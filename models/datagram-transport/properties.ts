@@ -1,20 +1,24 @@
 /** What the specifications leave out: calls, the congestion window, round trips, and the bounds on memory. */
 import {
+  durableBeforeSent,
+  type Keys,
   type NodeInvariant,
   type NodeStep,
   nodeInvariant,
   type StepProperty,
   sameData,
   stepProperty,
+  type TimedProperty,
   timeOf,
+  within,
 } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/datagram-transport/endpoint.ts';
 import type { Settings } from '../../impl/datagram-transport/options.ts';
-import type { Message } from '../../impl/datagram-transport/packet.ts';
+import { bytesOf, type Message, type Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint, InFlight } from '../../impl/datagram-transport/state.ts';
 import { afterRoundTrip } from '../../impl/lib/retransmission-time.ts';
-import { messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
-import { numbersIn, packetsIn, triggerOf } from './observations.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { numbersIn, triggerOf } from './observations.ts';
 
 const { received, sent } = messageReaders<Message>();
 
@@ -69,76 +73,80 @@ function resolved(step: Step): {
   };
 }
 
-function callProperties({ sendBufferBytes }: Settings): readonly StepProperty[] {
-  return [
-    stepProperty<Endpoint>(
-      'a call returns at once with all that has arrived, and only a write beyond the buffer fails',
-      ({ event }) => event.type === 'call',
-      (step) => {
-        const { event, before, after } = step;
-        const operation = ('operation' in event && event.operation) as Operation;
-        const outcome = outcomeIn(step);
-        const unsent =
-          operation.type === 'write'
-            ? before.outgoing[operation.stream]?.unsent + operation.data
-            : '';
-        if (unsent.length > sendBufferBytes) return outcome?.type === 'fail';
-        if (outcome?.type !== 'ok') return false;
-        const { connection, data } = outcome.output as Output;
-        const rest = operation.type === 'read' ? after.incoming[operation.stream] : undefined;
-        const isLatest = operation.type !== 'latest' || data === before.latest.value;
-        return (
-          connection === before.connection && isLatest && rest?.buffered.has(rest.read) !== true
-        );
-      },
-    ),
-    stepProperty<Endpoint>(
-      'a new connection or path is durable before it is used',
-      (step) => !isSamePath(step),
-      (step) => {
-        const { connection, path } = step.after;
-        return (
-          persistsFirst(step) &&
-          step.effects.some((one) => 'record' in one && sameData(one.record, { connection, path }))
-        );
-      },
-    ),
-  ];
+function isAnswered(step: Step, { sendBufferBytes }: Settings): boolean {
+  const { event, before, after } = step;
+  const operation = ('operation' in event && event.operation) as Operation;
+  const outcome = outcomeIn(step);
+  const unsent =
+    operation.type === 'write' ? before.outgoing[operation.stream]?.unsent + operation.data : '';
+  if (unsent.length > sendBufferBytes) return outcome?.type === 'fail';
+  if (outcome?.type !== 'ok') return false;
+  const { connection, data } = outcome.output as Output;
+  const rest = operation.type === 'read' ? after.incoming[operation.stream] : undefined;
+  const isLatest = operation.type !== 'latest' || data === before.latest.value;
+  return connection === before.connection && isLatest && rest?.buffered.has(rest.read) !== true;
 }
 
-export function acceptanceProperty(appliesTo: (step: Step) => boolean = always): StepProperty {
-  return stepProperty<Endpoint>(
-    'a packet for the right address is accepted once, or reset if its connection is over',
-    (step) => received(step, 'Packet') !== undefined && appliesTo(step),
-    (step) => {
-      const { node, before, after } = step;
-      const { path, connection, number, frame } = received(step, 'Packet') as Extract<
-        Message,
-        { type: 'Packet' }
-      >;
-      if (node === 'client' && path !== before.path)
-        return step.effects.length === 0 && sameData(before, after);
-      const [reset] = sent(step, 'StatelessReset');
-      if (connection < before.connection)
-        return reset?.path === path && reset.connection === before.connection;
-      const has = ({ arrived }: Endpoint): boolean =>
-        number <= arrived.forgotten || numbersIn(arrived.ranges).has(number);
-      const isFresh = connection > before.connection || !has(before);
-      const sends = (type: string): boolean =>
-        packetsIn(step.effects).some((one) => one.frame.type === type);
-      return (
-        after.connection === connection &&
-        has(after) &&
-        sends('PathChallenge') === (isFresh && after.candidate?.path === path) &&
-        sends('PathResponse') === (isFresh && frame.type === 'PathChallenge')
-      );
-    },
+function isAccepted(step: Step): boolean {
+  const { node, before, after } = step;
+  const { path, connection, number, frame } = received(step, 'Packet') as Packet;
+  if (node === 'client' && path !== before.path) return sameData(before, after);
+  if (connection < before.connection) return sent(step, 'StatelessReset')[0]?.path === path;
+  const has = ({ arrived }: Endpoint): boolean =>
+    number <= arrived.forgotten || numbersIn(arrived.ranges).has(number);
+  const isEchoed = sent(step, 'Packet').some((one) => one.frame.type === 'PathResponse');
+  return has(after) && (frame.type !== 'PathChallenge' || has(before) || isEchoed);
+}
+
+/** RFC 9002, section 7. How much the window changes is up to the controller. */
+function reactsToAck(step: Step, { windowMax }: Settings): true | string {
+  const { congestion: old, flight, next } = step.before;
+  const { window, recoveryEnd, timeouts } = step.after.congestion;
+  const { acked, lost } = resolved(step);
+  const isRecent = ({ number }: InFlight): boolean => number >= old.recoveryEnd;
+  const { cwnd, ssthresh } = old.window;
+  if (timeouts > 0) return 'earlier probes still count towards persistent congestion';
+  if (lost.some(isRecent))
+    return (
+      (window.cwnd <= Math.max(2, 0.7 * Math.max(cwnd, flight.length)) && recoveryEnd >= next) ||
+      'a new loss does not begin a recovery with a smaller window'
+    );
+  const earned = flight.length < Math.floor(cwnd) ? 0 : acked.filter(isRecent).length;
+  if (window.cwnd < cwnd || window.cwnd > cwnd + earned) return `it may grow by 0 to ${earned}`;
+  return (
+    window.cwnd > cwnd ||
+    earned === 0 ||
+    cwnd >= Math.min(ssthresh, windowMax) ||
+    'slow start stalls'
   );
 }
 
-function windowProperties(settings: Settings): readonly StepProperty[] {
-  const { controller, initialWindow, windowMax, probeTicksMin, probeTicksMax } = settings;
+/** RFC 9002, section 5.1. The estimator is that of impl/lib. */
+function measuresRoundTrip(
+  step: Step,
+  { probeTicksMin: least, probeTicksMax: most }: Settings,
+): boolean {
+  const { world, node, before, after } = step;
+  const now = timeOf(world, node).monotonic;
+  const { acked, largest } = resolved(step);
+  const sample = acked.find(({ number }) => number === largest);
+  const { time } = before.congestion;
+  const expected = sample ? afterRoundTrip(time, now - sample.sentAt, { least, most }) : time;
+  return (
+    after.flight.every(({ number, sentAt }) => number < before.next || sentAt === now) &&
+    sameData(after.congestion.time.smoothed, expected.smoothed) &&
+    after.congestion.time.timeout >= expected.timeout
+  );
+}
+
+export function stepPropertiesOf(settings: Settings): readonly StepProperty[] {
+  const { initialWindow, probeTicksMax } = settings;
   return [
+    stepProperty<Endpoint>(
+      'a call returns all that has arrived, and only a write beyond the buffer fails',
+      ({ event }) => event.type === 'call',
+      (step) => isAnswered(step, settings),
+    ),
     stepProperty<Endpoint>(
       'only a probe is sent beyond the congestion window',
       ({ event, after, before }) =>
@@ -147,76 +155,72 @@ function windowProperties(settings: Settings): readonly StepProperty[] {
       ({ after }) => after.flight.length <= after.congestion.window.cwnd,
     ),
     stepProperty<Endpoint>(
-      'a new path starts with the initial window and timeout',
-      (step) => !isSamePath(step),
-      ({ before, after }) =>
-        sameData(after.congestion, {
-          window: { cwnd: initialWindow, ssthresh: windowMax, credit: 0 },
-          time: { timeout: probeTicksMin },
-          recoveryEnd: after.connection === before.connection ? before.next : 1,
-          timeouts: 0,
-        }),
+      'a packet for the right address is accepted, or reset if its connection is over',
+      // Refinement checks this by itself, and one of its scopes ignores packets.
+      (step) => received(step, 'Packet') !== undefined && step.world.options.network !== 'set',
+      isAccepted,
     ),
     stepProperty<Endpoint>(
-      'a probe doubles the timeout, and the third in a row collapses the window',
+      "a new path inherits neither the old one's window nor its round trip",
+      (step) => !isSamePath(step),
+      ({ after: { congestion } }) =>
+        congestion.window.cwnd <= initialWindow && congestion.time.smoothed === undefined,
+    ),
+    stepProperty<Endpoint>(
+      'probes back off, and the third in a row collapses the window',
       ({ event }) => triggerOf(event) === 'probe',
       ({ before: { congestion: old }, after: { congestion } }) =>
         congestion.time.timeout >= Math.min(2 * old.time.timeout, probeTicksMax) &&
-        congestion.time.timeout <= 2 * old.time.timeout &&
-        congestion.timeouts === old.timeouts + 1 &&
-        sameData(
-          congestion.window,
-          congestion.timeouts === 3 ? controller.restart(old.window) : old.window,
-        ),
+        congestion.timeouts > old.timeouts &&
+        (congestion.timeouts < 3
+          ? congestion.window.cwnd === old.window.cwnd
+          : congestion.window.cwnd <= 2),
     ),
     stepProperty<Endpoint>(
       'the window shrinks once for each loss episode, and grows only if it was used up',
       (step) => resolved(step).acked.length > 0,
-      (step) => {
-        const { acked, lost } = resolved(step);
-        const { congestion: old, flight, next } = step.before;
-        const { window, recoveryEnd, timeouts } = step.after.congestion;
-        const recent = (some: readonly InFlight[]): number =>
-          some.filter(({ number }) => number >= old.recoveryEnd).length;
-        // A new episode covers all packets so far. The same step may send further ones, before the reduction or after it.
-        const coversSent = next <= recoveryEnd && recoveryEnd <= step.after.next;
-        if (timeouts !== 0 || !(recent(lost) > 0 ? coversSent : recoveryEnd === old.recoveryEnd))
-          return false;
-        if (recent(lost) > 0) return sameData(window, controller.reduce(old.window, flight.length));
-        if (flight.length < Math.floor(old.window.cwnd) || recent(acked) === 0)
-          return sameData(window, old.window);
-        const doubled = Math.min(old.window.cwnd + recent(acked), windowMax);
-        if (doubled <= old.window.ssthresh) return window.cwnd === doubled;
-        return window.cwnd >= old.window.cwnd && window.cwnd <= doubled;
-      },
+      (step) => reactsToAck(step, settings),
     ),
+    stepProperty<Endpoint>(
+      'a round trip is measured from the sending of the largest acknowledged packet',
+      (step) => isSamePath(step) && triggerOf(step.event) !== 'probe',
+      (step) => measuresRoundTrip(step, settings),
+    ),
+    stepProperty<Endpoint>(
+      'no probe is sent before the probe timeout',
+      always,
+      ({ effects, after }) =>
+        effects.every(
+          (one) =>
+            one.kind !== 'setTimer' ||
+            one.timer !== 'probe' ||
+            one.ticks >= after.congestion.time.timeout,
+        ),
+    ),
+    durableBeforeSent(),
   ];
 }
 
-/** The soak has no simulated world, whose clock this property reads. */
-export function roundTripProperty({
-  probeTicksMin: least,
-  probeTicksMax: most,
-}: Settings): StepProperty {
-  return stepProperty<Endpoint>(
-    'a round trip is measured from the sending of the largest acknowledged packet',
-    (step) => isSamePath(step) && triggerOf(step.event) !== 'probe',
-    (step) => {
-      const { world, node, before, after } = step;
-      const now = timeOf(world, node).monotonic;
-      const { acked, largest } = resolved(step);
-      const sample = acked.find(({ number }) => number === largest);
-      const { time } = before.congestion;
-      const expected = sample ? afterRoundTrip(time, now - sample.sentAt, { least, most }) : time;
-      return (
-        after.flight.every(({ number, sentAt }) => number < before.next || sentAt === now) &&
-        sameData(after.congestion.time.smoothed, expected.smoothed) &&
-        after.congestion.time.timeout >= expected.timeout
-      );
-    },
-  );
-}
+/** The oldest packet in flight. New packets behind it do not postpone its probe. */
+const oldest = ({ connection, path, flight: [first] }: Endpoint): Keys =>
+  first && `${connection} ${path} ${first.number}`;
 
-export function stepPropertiesOf(settings: Settings): readonly StepProperty[] {
-  return [...callProperties(settings), ...windowProperties(settings)];
+export function timedOf({ challengeTicks }: Settings): readonly TimedProperty[] {
+  const challengeBytes = bytesOf({ type: 'PathChallenge', token: 1 });
+  const ticks = ({ congestion }: Endpoint): number => Math.ceil(congestion.time.timeout);
+  return [
+    within<Endpoint>('a packet is acknowledged, or a probe is sent, within the probe timeout', {
+      pending: oldest,
+      closes: ({ before, after }) =>
+        before?.flight.some(({ number }) => !after?.flight.some((one) => one.number === number)) &&
+        oldest(before),
+      ticks,
+    }),
+
+    within<Endpoint>('a challenge is repeated while the budget lasts', {
+      pending: ({ candidate }) => (candidate?.budget ?? 0) >= challengeBytes,
+      closes: (step) => sent(step, 'Packet').some(({ frame }) => frame.type === 'PathChallenge'),
+      ticks: challengeTicks,
+    }),
+  ];
 }

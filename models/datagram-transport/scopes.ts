@@ -1,5 +1,5 @@
 /** The connections in which the transport is checked, with a peer that can forge acknowledgements, and the settings that are drawn. */
-import type { FastCheck, Protocol, World } from 'lockstep/model';
+import { type FastCheck, type Protocol, type World, withSetup } from 'lockstep/model';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../impl/congestion-control/new-reno.ts';
 import { datagramTransport } from '../../impl/datagram-transport/datagram-transport.ts';
@@ -28,8 +28,6 @@ const small: Limits = {
 
 export const replayed: Settings = settingsOf(small);
 
-const known = new WeakMap<Protocol, Settings>();
-
 export const neverSent = 1_000_000;
 
 /** Both nodes also take the input `forge`, which acknowledges a packet that was never sent. */
@@ -54,12 +52,7 @@ export function connection(settings: Settings, wrap = (protocol: Protocol) => pr
     validateInput: (given, node) =>
       isForgery(given) ? undefined : honest.validateInput?.(given, node),
   });
-  known.set(protocol, settings);
-  return protocol;
-}
-
-export function settingsIn({ protocol }: World): Settings {
-  return known.get(protocol) ?? replayed;
+  return withSetup(protocol, settings);
 }
 
 export function endpointIn(world: World, node: string): Endpoint | undefined {

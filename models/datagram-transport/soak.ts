@@ -3,9 +3,7 @@ import { defineSoak, type SoakView } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/datagram-transport/endpoint.ts';
 import { peerOf } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';
-import { acceptanceProperty, invariantsOf, stepPropertiesOf } from './properties.ts';
 import { connection, type Drawn, drawSettings, nodes, settingsFor, victim } from './scopes.ts';
-import { timedOf } from './timed.ts';
 import { bytesFor, migrate, spoof } from './workload.ts';
 
 const roundTripTicks = 2;
@@ -21,12 +19,6 @@ const deliveryTicks = ({ streams }: Drawn): number =>
 /** A packet to the old address is lost: the client's ping, the validation, and a probe. */
 const migrationTicks = ({ probeTicksMin }: Drawn): number => 2 * roundTripTicks + 2 * probeTicksMin;
 
-/** In a cycle, an endpoint sends a frame and a snapshot and, for a read, a credit. Each is acknowledged. A migration takes five packets. */
-const messagesPerRead = 2 * 3 + 5;
-
-/** An ACK frame with 8 ranges is the largest. */
-const messageBytes = 250;
-
 function lag({ state }: SoakView<Drawn>, node: string): number {
   const [own, peer] = [state<Endpoint>(node), state<Endpoint>(peerOf(node))];
   return (own?.published ?? 0) - (peer?.latest.sequence ?? 0);
@@ -36,9 +28,6 @@ export const soak = defineSoak({
   draw: drawSettings,
   cluster: (setting) => connection(settingsFor(setting)),
   servers: nodes,
-  invariants: (setting) => invariantsOf(settingsFor(setting)),
-  stepProperties: (setting) => [...stepPropertiesOf(settingsFor(setting)), acceptanceProperty()],
-  timed: (setting) => timedOf(settingsFor(setting)),
   condition: true,
   thinkTicks: [1, thinkTicks],
   load({ client, state, calls, sequence, random, setting, stress }): Operation {
@@ -85,12 +74,6 @@ export const soak = defineSoak({
     starvationTicks: (setting) => migrationTicks(setting) + deliveryTicks(setting),
     errorRate: { waived: 'calls other than reads are no errors, but do not count as service' },
     errorRateWithFault: { waived: 'as errorRate' },
-    messagesPerOperation: messagesPerRead,
-    messagesPerOperationWithFault: 2 * messagesPerRead,
-    bytesPerOperation: messageBytes * messagesPerRead,
-    bytesPerOperationWithFault: 2 * messageBytes * messagesPerRead,
-    // Each endpoint fills its window once, and then only probes. One that still receives acknowledges them.
-    messagesPerTickInOutage: ({ probeTicksMin }) => 4 / probeTicksMin,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

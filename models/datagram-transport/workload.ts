@@ -1,9 +1,10 @@
 /** Both endpoints write, read and publish. The client moves and forges its address, and both forge acknowledgements. */
-import { call, type Event, freeClients, input, type World } from 'lockstep/model';
+import { call, type Event, freeClients, input, setupOf, type World } from 'lockstep/model';
+import type { Settings } from '../../impl/datagram-transport/options.ts';
 import { peerOf } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';
 import { fire } from '../lib/manual-timers.ts';
-import { endpointIn, nodes, settingsIn, victim } from './scopes.ts';
+import { endpointIn, nodes, victim } from './scopes.ts';
 
 export const write = (node: string, stream: number, data: string): Event =>
   call(node, { type: 'write', stream, data });
@@ -23,7 +24,7 @@ export function bytesFor(sequence: number, length: number): string {
 export function workload(callsMax: number, forges = true) {
   return (world: World): readonly Event[] => {
     const { time, history } = world;
-    const stream = time % settingsIn(world).streams;
+    const stream = time % setupOf<Settings>(world).streams;
     const calls = freeClients(world, callsMax).flatMap((node) => {
       const waiting =
         endpointIn(world, node)?.incoming.findIndex(({ buffered }) => buffered.size > 0) ?? -1;
@@ -82,7 +83,7 @@ export function exhaustiveMigration(world: World): readonly Event[] {
 
 /** At rest the endpoints agree, all that was sent can be read, and the sender has credit for all that was read. */
 export function settled(world: World): string | undefined {
-  const { streamWindowBytes, connectionWindowBytes } = settingsIn(world);
+  const { streamWindowBytes, connectionWindowBytes } = setupOf<Settings>(world);
   for (const node of nodes) {
     const [own, peer] = [node, peerOf(node)].map((name) => endpointIn(world, name)) as [
       Endpoint,

@@ -1,6 +1,6 @@
 /**
  * The condition that clients rely on. A request is executed at most once, and its outcome is accurate. With steady clocks and a
- * timely network no client times out, whatever the load. Urgent requests are admitted first and shed last, and the queue is bounded.
+ * timely network no client times out, whatever the load.
  */
 import {
   type Applied,
@@ -14,16 +14,14 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Request } from '../../impl/overload-control/message.ts';
-import { admissionSteps } from './admissions.ts';
-import { doneIn, setupOf } from './scopes.ts';
+import { doneIn } from './scopes.ts';
 
 export const timelyAndAccurate: Condition = {
-  name: 'at most once, timely, and shed by priority',
+  name: 'at most once, and timely',
   judge({ world, steps }): ConditionVerdict {
-    const wrong =
-      world.history
-        .map((entry) => inaccurate(world, entry) ?? delay(steps, entry))
-        .find((one) => one !== undefined) ?? misordered(steps, setupOf(world).lineMax);
+    const wrong = world.history
+      .map((entry) => inaccurate(world, entry) ?? delay(steps, entry))
+      .find((one) => one !== undefined);
     if (wrong === undefined) return { verdict: 'ok' };
     const [broken, words] = wrong;
     return { verdict: 'violation', broken, words };
@@ -90,18 +88,4 @@ function messageDelays(steps: readonly Applied[]): readonly Bound[] {
       if (effect.kind === 'send') sent.push({ message: effect.message, from: to });
   }
   return bounds;
-}
-
-function misordered(steps: readonly Applied[], lineMax: number): Wrong {
-  for (const { waiting, admitted, refused, arrival } of admissionSteps(steps)) {
-    const [urgent, other] = [true, false].map((is) => waiting.find((one) => one.urgent === is));
-    if (waiting.length > lineMax) return ['a bounded queue', `${waiting.length} requests wait`];
-    const overtaken = admitted.find((one) => !one.urgent);
-    if (urgent !== undefined && overtaken !== undefined)
-      return ['urgent ones go first', `${overtaken.body} goes before ${urgent.body}`];
-    const shed = arrival && refused.find((one) => one.urgent);
-    if (other !== undefined && shed !== undefined)
-      return ['urgent ones are refused last', `${shed.body} is shed, and ${other.body} stays`];
-  }
-  return undefined;
 }

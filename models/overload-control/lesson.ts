@@ -1,8 +1,8 @@
 /** The picture of the queue, the stages and their credits for the study site. */
-import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import { type Cell, type Lesson, setupOf, type Widget, type World } from 'lockstep/model';
 import type { Job } from '../../impl/overload-control/message.ts';
 import { charts } from './charts.ts';
-import { setupOf, shedderOf, stageOf, stagesIn } from './scopes.ts';
+import { type Setup, shedderOf, stageOf, stagesIn } from './scopes.ts';
 
 const cellOf = ({ body, urgent }: Job): Cell => ({
   text: body,
@@ -10,7 +10,7 @@ const cellOf = ({ body, urgent }: Job): Cell => ({
 });
 
 function picture(world: World): readonly Widget[] {
-  const { lineMax, longWait } = setupOf(world);
+  const { lineMax, longWait } = setupOf<Setup>(world);
   const shedder = shedderOf(world);
   const order = shedder?.queue.standing === longWait ? 'LIFO' : 'FIFO';
   const queue = {

@@ -2,9 +2,15 @@
  * The mapping to specs/overload-control/LoadShedding.tla. A request is identified by its body, which the workload uses once. It is
  * `inside` from its admission until the last stage has written its record.
  */
-import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
+import {
+  type ActionOf,
+  defineSignature,
+  type MappingContext,
+  setupOf,
+  type World,
+} from 'lockstep/model';
 import type { Done, Message, Request } from '../../impl/overload-control/message.ts';
-import { doneIn, inFlight, setupOf, shedderOf, stageOf, stagesIn } from './scopes.ts';
+import { doneIn, inFlight, type Setup, shedderOf, stageOf, stagesIn } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'LoadShedding',
@@ -27,7 +33,7 @@ export const mapping = spec.mapping({
   abstraction: (world) => {
     const line = shedderOf(world)?.queue;
     const ofEach = (value: (world: World, r: string) => string) =>
-      new Map(setupOf(world).requests.map((r) => [r, value(world, r)]));
+      new Map(setupOf<Setup>(world).requests.map((r) => [r, value(world, r)]));
     return {
       place: ofEach(placeOf),
       line: (line?.waiting ?? []).map(({ body, age }) => ({ request: body, waited: age })),
@@ -92,7 +98,7 @@ function endActions({ node, before, after, effects }: MappingContext): readonly 
     });
   // The request arrived before the crash, and was lost with the queue.
   const wasQueued = node === 'door' && effects.length > 0;
-  return setupOf(after).requests.flatMap((r) => {
+  return setupOf<Setup>(after).requests.flatMap((r) => {
     const place = placeOf(before, r);
     const isOut = place === 'inside' || (place === 'way' && !wasQueued) || isHandedOn(r);
     const answer = outcomeOf(after, r);

@@ -1,19 +1,19 @@
 /** Overload control: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { backpressureMapping } from './backpressure-mapping.ts';
 import { timelyAndAccurate } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { stepProperties } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, link, replayed, type Setup, stagesWith } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { load, settled, workload } from './workload.ts';
 
 /** The sizes of a real cluster. */
@@ -54,6 +54,12 @@ export const model = defineModel({
       expect: { violation: 'DebugOldestFirst', states: 7 },
     },
     { file: 'MCLoadSheddingDebugInVain.cfg', expect: { violation: 'DebugInVain', states: 5 } },
+    ...brokenConfigs({
+      'MCLoadSheddingBrokenStaysTurned.cfg': 'LeavesLifoProp',
+      'MCLoadSheddingBrokenEndless.cfg': 'WaitBoundedInv',
+      'MCLoadSheddingBrokenOvertaken.cfg': 'NoPriorityInversionProp',
+      'MCBackpressureBrokenOnce.cfg': 'NoDeadlockOfStagesProp',
+    }),
   ],
   mapping,
   mappings: [{ mapping: backpressureMapping, config: 'MCBackpressureReplay.cfg' }],
@@ -74,8 +80,7 @@ export const model = defineModel({
   refine,
   refineAlso,
   condition: timelyAndAccurate,
-  stepProperties,
-  timed: timedOf(replayed),
+  checks,
   messageChecks: {},
   fairness: {},
   soak,

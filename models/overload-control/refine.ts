@@ -1,24 +1,12 @@
 /** The small scopes in which the code and LoadShedding.tla are compared exhaustively. */
-import type { NodeId, Protocol, RefineScopeDefinition } from 'lockstep/model';
+import type { Protocol, RefineScopeDefinition } from 'lockstep/model';
+import { withoutTimers } from '../lib/rewritten-effects.ts';
 import { clusterOf, link, type Setup, smallest, stagesWith } from './scopes.ts';
 import { oneRequestEach } from './workload.ts';
 
 /** A client's timeout changes nothing at the load shedder, and multiplies the number of worlds. */
-function withoutTimeouts(change: Partial<Setup>): Protocol {
-  const protocol = clusterOf({ ...smallest, ...change });
-  const program = (node: NodeId): ReturnType<Protocol['program']> => {
-    const inner = protocol.program(node);
-    if (!protocol.clients.includes(node)) return inner;
-    return {
-      ...inner,
-      call(state, operation) {
-        const step = inner.call?.(state, operation);
-        return step && { ...step, effects: step.effects.filter(({ kind }) => kind !== 'setTimer') };
-      },
-    };
-  };
-  return { ...protocol, program };
-}
+const withoutTimeouts = (change: Partial<Setup>): Protocol =>
+  withoutTimers(clusterOf({ ...smallest, ...change }), (kind) => kind === 'timeout');
 
 const shared = {
   options: { network: 'copies', link },

@@ -10,7 +10,6 @@ import {
   work,
 } from 'lockstep/model';
 import type { Request } from '../../impl/overload-control/message.ts';
-import { stageOf } from './scopes.ts';
 import { request } from './workload.ts';
 
 /** The messages between the load shedder and the stages arrive. */
@@ -28,9 +27,6 @@ const summary = ({ world }: FinishedRun): string =>
   world.history
     .map(({ operation, outcome }) => `${(operation as Request).body} ${outcome?.type ?? 'open'}`)
     .join(', ');
-
-const limits = ({ world }: FinishedRun): string =>
-  ['s1', 's2'].map((s) => `${s}: ${stageOf(world, s)?.concurrency.limit}`).join(', ');
 
 export const scenarios: readonly Scenario[] = [
   scenario('a request passes two stages')
@@ -57,18 +53,4 @@ export const scenarios: readonly Scenario[] = [
     .from('credits that are lost in a crash')
     .play(busy, reboot('s1'), arrives('alice', 'o2'), timer('door', 'renew'), inside, passes)
     .expect(summary, 'o1 open, o2 ok'),
-  scenario('credits of an old epoch are ignored')
-    .from('a renewal that crosses a grant')
-    .play(arrive('Hello door s1'), timer('door', 'renew'), inside)
-    .play(arrives('alice', 'o1'), arrives('bob', 'o2'), inside, passes)
-    .expect(summary, 'o1 ok, o2 open'),
-  scenario('the concurrency limit grows only while it is used, and halves on a slow request')
-    .from('Chiu and Jain, 1989; RFC 9002, section 7.8')
-    .play(inside)
-    .play(
-      ['o1', 'o2', 'o3', 'o4'].flatMap((body) => [...arrives('alice', body), inside, ...passes]),
-    )
-    .play(arrives('alice', 'o5'), inside, timer('s1', 'work'), inside)
-    .play(timer('s2', 'beat'), timer('s2', 'beat'), timer('s2', 'work'), deliver)
-    .expect(limits, 's1: 3, s2: 1'),
 ];

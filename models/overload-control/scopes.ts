@@ -1,5 +1,12 @@
 /** The clusters in which overload control is checked, and readers of their state. The load shedder's node is named `door`. */
-import type { LinkAssumption, NodeId, Protocol, World } from 'lockstep/model';
+import {
+  type LinkAssumption,
+  type NodeId,
+  type Protocol,
+  setupOf,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import type { LoadShedder } from '../../impl/overload-control/load-shedder.ts';
 import type { Done, Message, Setting } from '../../impl/overload-control/message.ts';
 import { overloadControl } from '../../impl/overload-control/overload-control.ts';
@@ -49,20 +56,17 @@ export const replayed: Setup = {
   requests: [...names('u', 8), ...names('o', 12)],
 };
 
-export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
+export function clusterOf(setup: Setup): Protocol {
   const { requests: _, ...setting } = setup;
-  return { ...overloadControl(setting), setup };
+  return withSetup(overloadControl(setting), setup);
 }
-
-export const setupOf = ({ protocol }: World): Setup =>
-  (protocol as { setup?: Setup }).setup ?? replayed;
 
 /** Both are undefined while the node is down. */
 export const shedderOf = ({ nodes }: World) => nodes.get('door')?.state as LoadShedder | undefined;
 export const stageOf = ({ nodes }: World, s: NodeId) => nodes.get(s)?.state as Stage | undefined;
 
 export const stagesIn = (world: World): readonly NodeId[] =>
-  setupOf(world).stages.map(({ name }) => name);
+  setupOf<Setup>(world).stages.map(({ name }) => name);
 
 export function doneIn(world: World): readonly Done[] {
   const records = stagesIn(world).flatMap((s) => world.nodes.get(s)?.records ?? []);

@@ -1,8 +1,6 @@
 /** The settings that random histories draw. */
 import { defineSettings, similarNames } from 'lockstep/model';
-import { invariantsOf } from './properties.ts';
 import { clusterOf, replayed, type Setup, stagesWith } from './scopes.ts';
-import { timedOf } from './timed.ts';
 
 export const settings = defineSettings({
   keptOptions: ['lineMax'],
@@ -40,8 +38,6 @@ export const settings = defineSettings({
     };
     return {
       protocol: clusterOf(setup),
-      invariants: invariantsOf(setup),
-      timed: timedOf(setup),
       constants: {
         Limit: inside,
         MaxQueue: queue.lineMax,

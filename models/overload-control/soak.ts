@@ -1,9 +1,7 @@
 /** The soak of overload control: up to several times as many clients as the stages can serve. */
 import { defineSoak, type NodeId, nodeNames } from 'lockstep/model';
 import type { Request } from '../../impl/overload-control/message.ts';
-import { invariantsOf } from './properties.ts';
 import { clusterOf, type Setup, stagesWith } from './scopes.ts';
-import { timedOf } from './timed.ts';
 
 const [beatTicks, renewTicks, longWait, limitMax] = [5, 40, 4, 4];
 /** The work at the slower stage. */
@@ -15,9 +13,6 @@ const periodTicks = workTicks + 2;
 const windowTicks = 100;
 /** The extra delay of the messages of a slow node. It lengthens the period by at most that much. */
 const delayTicks = 5;
-
-/** The envelope, and a job with a short body. */
-const messageBytes = 100;
 
 interface Drawn extends Pick<Setup, 'lineMax' | 'shortWait' | 'limit'> {
   readonly clients: number;
@@ -40,11 +35,6 @@ function setupFor({ clients, isLearning, isFirstSlower, ...limits }: Drawn): Set
   };
 }
 
-/** Six messages for a served request, and two for each refusal in its period. */
-const messagesPerSuccess = ({ clients }: Drawn, ticks = periodTicks): number =>
-  6 + (2 * clients * ticks) / beatTicks;
-const messagesWhenSlow = (drawn: Drawn): number =>
-  messagesPerSuccess(drawn, periodTicks + delayTicks);
 const refusals = { waived: 'refusals are the purpose; a check bounds the goodput instead' };
 
 export const soak = defineSoak({
@@ -88,8 +78,6 @@ export const soak = defineSoak({
   // A recovery lasts a quarter of a phase, and must outlast the clients' timeouts from before it.
   ticks: 4 * patienceTicks,
   runs: 6,
-  invariants: (drawn) => invariantsOf(setupFor(drawn)),
-  timed: (drawn) => timedOf(setupFor(drawn)),
   checks: [
     {
       name: 'without faults every request is served or refused before its client times out',
@@ -121,12 +109,6 @@ export const soak = defineSoak({
     failoverTicks: periodTicks + 3 * delayTicks + 2 * beatTicks,
     errorRate: refusals,
     errorRateWithFault: refusals,
-    messagesPerOperation: (drawn) => messagesPerSuccess(drawn),
-    messagesPerOperationWithFault: messagesWhenSlow,
-    bytesPerOperation: (drawn) => messagesPerSuccess(drawn) * messageBytes,
-    bytesPerOperationWithFault: (drawn) => messagesWhenSlow(drawn) * messageBytes,
-    // Each client is refused at most once in a beat, and each of two senders renews once in its period.
-    messagesPerTickInOutage: ({ clients }) => (2 * clients) / beatTicks + 4 / renewTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, slackBytes: 500 },

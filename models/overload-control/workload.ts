@@ -5,10 +5,11 @@ import {
   freeClients,
   type NodeId,
   openOperations,
+  setupOf,
   type World,
 } from 'lockstep/model';
 import type { Request } from '../../impl/overload-control/message.ts';
-import { setupOf, shedderOf, stageOf, stagesIn } from './scopes.ts';
+import { type Setup, shedderOf, stageOf, stagesIn } from './scopes.ts';
 
 /** `u1` is urgent, and `o1` is not. */
 export const request = (client: NodeId, body: string): Event =>
@@ -17,14 +18,14 @@ export const request = (client: NodeId, body: string): Event =>
 /** Free clients send a new request of either priority. */
 export function workload(world: World): readonly Event[] {
   const used = world.history.map(({ operation }) => (operation as Request).body);
-  const left = setupOf(world).requests.filter((body) => !used.includes(body));
+  const left = setupOf<Setup>(world).requests.filter((body) => !used.includes(body));
   const next = ['u', 'o'].flatMap((kind) => left.find((body) => body.startsWith(kind)) ?? []);
   return freeClients(world).flatMap((client) => next.map((body) => request(client, body)));
 }
 
 /** The first client sends the first request, and so on. */
 export function oneRequestEach(world: World): readonly Event[] {
-  const { clients, requests } = setupOf(world);
+  const { clients, requests } = setupOf<Setup>(world);
   return freeClients(world, 1).map((client) =>
     request(client, requests[clients.indexOf(client)] as string),
   );

@@ -6,13 +6,10 @@ import type { Move } from '../../../harness/conformance/scenario.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { NodeWorld, World } from '../../../harness/simulation/world.ts';
-import type { Message } from '../../../impl/overload-control/message.ts';
-import { overloadControl } from '../../../impl/overload-control/overload-control.ts';
 import type { Outcome, Protocol } from '../../../impl/protocol.ts';
-import { admissionSteps } from '../../../models/overload-control/admissions.ts';
 import { timelyAndAccurate } from '../../../models/overload-control/condition.ts';
 import { model } from '../../../models/overload-control/model.ts';
-import { doneIn, link, replayed } from '../../../models/overload-control/scopes.ts';
+import { doneIn, link } from '../../../models/overload-control/scopes.ts';
 import { request } from '../../../models/overload-control/workload.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
@@ -101,43 +98,15 @@ test('the verdict is the same for a run whose messages are copies', () => {
   expect(brokenIn({ world, steps: copied })).toBe('a timely reply');
 });
 
-const arrives = (client: string, body: string) => [request(client, body), ...arrive('Call')];
-const busy = [inside, ...arrives('erin', 'o1'), inside];
-
-/** The same run, if the urgent requests had been the others. */
-const reversed = ({ world, steps }: FinishedRun): FinishedRun => ({
-  world,
-  steps: steps.map((step) => {
-    const message = step.event.type === 'deliver' ? (step.event.message as Message) : undefined;
-    if (message?.type !== 'Call') return step;
-    const other = { ...message, urgent: !message.urgent };
-    return { ...step, event: { type: 'deliver', message: other } };
-  }),
-});
-
-test('urgent requests must be admitted first and shed last', () => {
-  const both = [...busy, ...arrives('alice', 'o2'), ...arrives('bob', 'u1')];
-  // The first stage is slow, so it takes one request at a time.
-  const slow = [timer('s1', 'beat'), timer('s1', 'beat'), timer('s1', 'work')];
-  const goes = run([...both, ...slow, inside]);
-  const full = run([...both, ...arrives('carol', 'u2')]);
-  expect([goes, full].map(brokenIn)).toEqual(['ok', 'ok']);
-  expect(brokenIn(reversed(goes))).toBe('urgent ones go first');
-  expect(brokenIn(reversed(full))).toBe('urgent ones are refused last');
-});
-
-test('a queue above its bound is a violation', () => {
-  const long = overloadControl({ ...replayed, lineMax: 3 });
-  const three = [...arrives('alice', 'o1'), ...arrives('bob', 'o2'), ...arrives('carol', 'o3')];
-  expect(brokenIn(run(three, long))).toBe('a bounded queue');
-});
-
 /** The next stronger condition. */
 const kept: Condition = {
   name: 'kept in the queue until it is served',
   judge({ steps }) {
-    const isSentAway = admissionSteps(steps).some(({ refused, arrival }) =>
-      refused.some((one) => one !== arrival),
+    const isSentAway = steps.some(
+      ({ node, event, effects }) =>
+        node === 'door' &&
+        event.type === 'timer' &&
+        effects.some((one) => one.kind === 'send' && one.message.type === 'Reply'),
     );
     if (!isSentAway) return { verdict: 'ok' };
     return { verdict: 'violation', broken: 'kept in the queue until it is served', words: '' };

@@ -1,10 +1,10 @@
 /** The picture of the bucket and the shares for the study site. */
-import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import { type Cell, type Lesson, setupOf, type Widget, type World } from 'lockstep/model';
 import { full, tokensIn } from '../../impl/rate-limiter/bucket.ts';
 import type { Local } from '../../impl/rate-limiter/local.ts';
 import { unused, type Windows, windowsAt } from '../../impl/rate-limiter/sliding-window.ts';
 import { charts } from './charts.ts';
-import { limiterIn, setupOf, storeIn } from './scopes.ts';
+import { limiterIn, type Setup, storeIn } from './scopes.ts';
 
 const tokens = (count: number, text = 'token'): readonly Cell[] =>
   Array.from({ length: count }, () => ({ text, group: text }));
@@ -12,7 +12,7 @@ const tokens = (count: number, text = 'token'): readonly Cell[] =>
 const down = (label: string) => ({ label, note: 'down', cells: [] });
 
 function picture(world: World): readonly Widget[] {
-  const { keys, limiters, locals, rate, share, alone } = setupOf(world);
+  const { keys, limiters, locals, rate, share, alone } = setupOf<Setup>(world);
   const [key = ''] = keys;
   const bucketRow = (label: string, fullAt: unknown, now: number) => ({
     label,

@@ -4,11 +4,12 @@ import {
   type Event,
   type MappedOf,
   type MappingContext,
+  setupOf,
   stutter,
   type World,
 } from 'lockstep/model';
 import type { Counted, Message, Take, Tokens } from '../../impl/rate-limiter/message.ts';
-import { limiterIn, setupOf, storeIn } from './scopes.ts';
+import { limiterIn, type Setup, storeIn } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'SharedLimit',
@@ -31,7 +32,7 @@ type Delivery = MappingContext<Extract<Event, { type: 'deliver' }>>;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
-    const { limiters, alone } = setupOf(world);
+    const { limiters, alone } = setupOf<Setup>(world);
     const watched = watchedIn(world);
     const ofEach = <T>(value: (limiter: string) => T) =>
       new Map(limiters.map((limiter) => [limiter, value(limiter)]));
@@ -88,8 +89,9 @@ function delivered({ node, event, before, effects }: Delivery): Mapped {
   return ['Count', source, numbers.indexOf(number) + 1];
 }
 
-const isShared = (world: World, node: string): boolean => setupOf(world).limiters.includes(node);
-const watchedIn = (world: World): string => setupOf(world).keys[0] as string;
+const isShared = (world: World, node: string): boolean =>
+  setupOf<Setup>(world).limiters.includes(node);
+const watchedIn = (world: World): string => setupOf<Setup>(world).keys[0] as string;
 
 function ofKey(watched: string, tokens: Tokens): number {
   return tokens.find(([key]) => key === watched)?.[1] ?? 0;
@@ -114,7 +116,7 @@ function uncounted(world: World, limiter: string): readonly Message[] {
 }
 
 function missingAt(world: World, fullAt: number, now: number): number {
-  return Math.max(0, fullAt - now * setupOf(world).rate.tokens);
+  return Math.max(0, fullAt - now * setupOf<Setup>(world).rate.tokens);
 }
 
 function missingIn(world: World): number {

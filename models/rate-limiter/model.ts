@@ -6,14 +6,13 @@ import { lesson } from './lesson.ts';
 import { listenWith } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { stepProperties } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, replayed } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { settled, workload } from './workload.ts';
 
 export const model = defineModel({
@@ -64,8 +63,7 @@ export const model = defineModel({
   refine,
   refineAlso,
   condition: withinBound(replayed),
-  stepProperties,
-  timed: timedOf(replayed),
+  checks,
   messageChecks: {},
   fairness: {},
   soak,

@@ -6,9 +6,6 @@ const limiter = 'impl/rate-limiter/limiter.ts';
 const store = 'impl/rate-limiter/store.ts';
 const slidingWindow = 'impl/rate-limiter/sliding-window.ts';
 
-const plain = 'a limiter spends its share, and the store refills it as far as the bucket allows';
-const repeated = 'a repeated report and a duplicated refill each count once';
-
 const exceedsLimit = (why: string) =>
   brokenSpec(`MCSharedLimitInTimeBroken${why}.cfg`, 'RefinesRateLimit');
 
@@ -25,15 +22,14 @@ export const mutants: readonly Mutant[] = [
         'persist({ ...record, buckets: tokens.map(([key]) => [key, 1e9]) }), persist(record)',
       ),
     ],
-    shownBy: 'the store crashes after its first write, and the key is not blocked',
     spec: brokenSpec('MCSharedLimitBrokenNoExpiry.cfg', 'UnblockedProp'),
+    demonstration: 'the store crashes after its first write, and the key is not blocked',
   },
   {
     name: "the store's clock restarts at zero after a crash",
     source: 'a clock that jumps back',
     harm: 'Active keys are blocked until the clock has caught up.',
     code: [patch(store, 'recover', 'return { now, buckets', 'return { now: 0, buckets')],
-    shownBy: "the store's clock continues after a restart",
     spec: brokenSpec('MCTokenBucketBrokenWallClock.cfg', 'NoPermanentBlockInv'),
   },
   {
@@ -42,8 +38,8 @@ export const mutants: readonly Mutant[] = [
       'Cloudflare, How we built rate limiting capable of scaling to millions of domains, 2017',
     harm: 'Twice the limit passes at the boundary of two windows.',
     code: [patch(slidingWindow, 'take', 'before * (ticks - (now % ticks))', '0')],
-    shownBy: 'a sliding window still counts the previous window, less with each tick',
     spec: brokenSpec('MCSlidingWindowBrokenFixed.cfg', 'RefinesRateLimit'),
+    demonstration: 'a sliding window still counts the previous window, less with each tick',
   },
   {
     name: 'the cost of a token is rounded down to whole ticks',
@@ -52,7 +48,6 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(bucket, 'fullAfter', 'taken * ticks', 'taken * Math.floor(ticks / tokens) * tokens'),
     ],
-    shownBy: plain,
     spec: brokenSpec('MCTokenBucketBrokenRounded.cfg', 'RefinesRateLimit'),
   },
   {
@@ -60,22 +55,20 @@ export const mutants: readonly Mutant[] = [
     source: 'a retried batch without deduplication',
     harm: 'A customer is charged twice, and is throttled below its quota.',
     code: [patch(store, 'count', 'dest, number))', 'dest, number + 1))')],
-    shownBy: repeated,
   },
   {
     name: 'a duplicated refill is applied twice',
     source: 'at-least-once delivery',
     harm: 'Requests pass for which the shared bucket has not paid.',
     code: [patch(limiter, 'refill', 'if (state.open?.number !== number) return undefined;', '')],
-    shownBy: repeated,
     spec: exceedsLimit('Twice'),
+    demonstration: 'a repeated report and a duplicated refill each count once',
   },
   {
     name: 'a limiter refills its whole share, whatever the store grants',
     source: 'an ignored reply',
     harm: 'Each limiter enforces only its own share, so the total grows with the number of limiters.',
     code: [patch(limiter, 'refill', 'of tokens', 'of state.open.tokens')],
-    shownBy: plain,
     spec: exceedsLimit('All'),
   },
   {
@@ -83,7 +76,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a missing guard',
     harm: 'While the store is down, nothing limits the load on the service.',
     code: [patch(limiter, 'takeAlone', 'if (used > alone) return undefined;', '')],
-    shownBy: 'while the store is unreachable, a limiter fails open up to a quota',
     spec: exceedsLimit('Uncapped'),
+    demonstration: 'while the store is unreachable, a limiter fails open up to a quota',
   },
 ];

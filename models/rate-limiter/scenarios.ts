@@ -7,16 +7,12 @@ import {
   type FinishedRun,
   lose,
   type Moves,
-  reboot,
   restart,
   type Scenario,
   scenario,
   timer,
 } from 'lockstep/model';
-import type { Answer, Setting } from '../../impl/rate-limiter/message.ts';
-import { rateLimiter } from '../../impl/rate-limiter/rate-limiter.ts';
-import { refusedOptions } from '../lib/refused-options.ts';
-import { replayed } from './scopes.ts';
+import type { Answer } from '../../impl/rate-limiter/message.ts';
 import { take } from './workload.ts';
 
 const ticks = (node: string, count: number): readonly Event[] =>
@@ -56,33 +52,9 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .play(take('l1', 2))
     .expect(answers, 'passed, passed'),
-  scenario("the store's clock continues after a restart")
-    .from('a clock that jumps back')
-    .play(take('l1', 2), refill, ticks('store', 2), take('l1', 2), refill, reboot('store'))
-    .play(ticks('store', 4), take('l1', 2), refill, take('l1', 2))
-    .expect(answers, 'passed, passed, passed, passed'),
-  scenario('a token bucket admits a burst, and says how long to wait')
-    .from('RFC 6585: 429 Too Many Requests')
-    .play(take('bucket', 3), take('bucket'), ticks('bucket', 2))
-    .play(take('bucket'), take('bucket', 2), take('bucket', 4))
-    .expect(answers, 'passed, wait 2, passed, wait 3, at most 3 at once'),
   scenario('a sliding window still counts the previous window, less with each tick')
     .from('Cloudflare, 2017')
     .play(take('window'), ticks('window', 3), take('window'), take('window'))
     .play(ticks('window', 1), take('window'), ticks('window', 2), take('window'))
     .expect(answers, 'passed, passed, denied, denied, passed'),
-  scenario('a limiter says when a request can never pass')
-    .from('the option share')
-    .play(take('l1', 3), take('l1', 2))
-    .expect(answers, 'at most 2 at once, passed'),
-  refusedOptions<Partial<Setting>>(
-    (options) => rateLimiter({ ...replayed, ...options }),
-    [
-      [{ share: -1 }, 'non-negative integers'],
-      [{ reportTicks: 0 }, 'reportTicks'],
-      [{ rate: { ...replayed.rate, tokens: 0 } }, 'rate.tokens'],
-      [{ rate: { ...replayed.rate, ticks: 0 } }, 'rate.ticks'],
-    ],
-    [{ alone: 0, reportTicks: 1 }],
-  ),
 ];

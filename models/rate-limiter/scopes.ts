@@ -1,5 +1,5 @@
 /** The clusters in which rate limits are checked, and readers of their state. */
-import type { NodeId, Protocol, World } from 'lockstep/model';
+import { type NodeId, type Protocol, type World, withSetup } from 'lockstep/model';
 import type { Limiter } from '../../impl/rate-limiter/limiter.ts';
 import type { Local } from '../../impl/rate-limiter/local.ts';
 import type { Setting } from '../../impl/rate-limiter/message.ts';
@@ -27,13 +27,10 @@ export const replayed: Setup = {
   keys: ['alice', 'constructor', 'bob'],
 };
 
-export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
+export function clusterOf(setup: Setup): Protocol {
   const { keys: _, ...setting } = setup;
-  return { ...rateLimiter(setting), setup };
+  return withSetup(rateLimiter(setting), setup);
 }
-
-export const setupOf = ({ protocol }: World): Setup =>
-  (protocol as { setup?: Setup }).setup ?? replayed;
 
 /** Both are undefined while the node is down. */
 export const limiterIn = ({ nodes }: World, limiter: NodeId) =>

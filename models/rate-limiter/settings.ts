@@ -2,7 +2,6 @@
 import { defineSettings, similarNames } from 'lockstep/model';
 import { withinBound } from './bound.ts';
 import { clusterOf, replayed, type Setup } from './scopes.ts';
-import { timedOf } from './timed.ts';
 
 export const settings = defineSettings({
   keptOptions: ['rate', 'alone', 'reportTicks'],
@@ -38,7 +37,6 @@ export const settings = defineSettings({
     return {
       protocol: clusterOf(setup),
       condition: withinBound(setup),
-      timed: timedOf(setup),
       constants: {
         Limiter: new Set(limiters),
         Share: share,

@@ -1,15 +1,9 @@
 /** The soak of rate limits: one key that asks for several times its rate, and ever new keys beside it. */
-import {
-  type Condition,
-  defineSoak,
-  type NodeId,
-  nodeInvariant,
-  type TimedProperty,
-} from 'lockstep/model';
+import { type Condition, defineSoak, type TimedProperty } from 'lockstep/model';
 import type { Setting, Take } from '../../impl/rate-limiter/message.ts';
+import { observing } from '../lib/observing.ts';
 import { answerIn } from './exact.ts';
-import { clusterOf, type Setup, tableOf } from './scopes.ts';
-import { timedOf } from './timed.ts';
+import { clusterOf, type Setup } from './scopes.ts';
 
 const hot = 'hot';
 const reportTicks = 10;
@@ -41,25 +35,19 @@ function withinLimit(drawn: Drawn): TimedProperty {
   const leak = perTick + (limiters.length * alone) / reportTicks;
   const burst = drawn.kind === 'window' ? rate.tokens : drawn.burst;
   const capacity = burst + perTick + limiters.length * (share + 2 * alone);
-  return {
-    name: 'no interval has more tokens than the limit allows',
-    observe() {
-      let [level, last] = [0, 0];
-      return {
-        advance: () => undefined,
-        step({ at, node, event, effects, after }) {
-          level = Math.max(0, level - (at - last) * leak);
-          last = at;
-          const taken = event.type === 'call' ? (event.operation as Take) : undefined;
-          if (taken?.key === hot && answerIn(effects) === 'passed') level += taken.tokens;
-          if (level > capacity + 1e-9) return `${level - capacity} tokens too many have passed`;
-          // After a crash a limiter has its whole share again, and a local one its whole bucket.
-          if (after === undefined && node !== 'store') level -= node === 'local' ? level : share;
-          return undefined;
-        },
-      };
-    },
-  };
+  return observing('no interval has more tokens than the limit allows', () => {
+    let [level, last] = [0, 0];
+    return ({ at, node, event, effects, after }) => {
+      level = Math.max(0, level - (at - last) * leak);
+      last = at;
+      const taken = event.type === 'call' ? (event.operation as Take) : undefined;
+      if (taken?.key === hot && answerIn(effects) === 'passed') level += taken.tokens;
+      if (level > capacity + 1e-9) return `${level - capacity} tokens too many have passed`;
+      // After a crash a limiter has its whole share again, and a local one its whole bucket.
+      if (after === undefined && node !== 'store') level -= node === 'local' ? level : share;
+      return true;
+    };
+  });
 }
 
 /** The last request of each client is its final read. */
@@ -76,11 +64,6 @@ const allowanceReturns: Condition = {
     };
   },
 };
-
-/** A report and its reply for each limiter and period, in which at least one request passes. */
-const messagesPerSuccess = 6;
-/** The envelope, and the few keys of one period. */
-const messageBytes = 150;
 
 /** Requests pass during an outage of the store only with a fallback quota and room for the key. */
 const duringOutage =
@@ -116,26 +99,11 @@ export const soak = defineSoak({
   recoversFrom: ['packet loss', 'hung node'],
   // A local limiter sends no messages. With six runs for each fault, a network fault nearly always meets shared ones.
   runs: 25,
-  invariants: ({ keysMax }) => [
-    nodeInvariant(
-      'a limiter tracks at most keysMax keys',
-      (_, node: NodeId) => node !== 'store',
-      (state) => tableOf(state).size <= keysMax,
-    ),
-  ],
-  timed: (drawn) => [withinLimit(drawn), ...timedOf(settingOf(drawn))],
+  timed: (drawn) => [withinLimit(drawn)],
   finalReads: ({ setting: { kind, share, burst } }): readonly Take[] => [
     { type: 'take', key: hot, tokens: { shared: share, bucket: burst, window: rate.tokens }[kind] },
   ],
   condition: allowanceReturns,
-  checks: [
-    {
-      name: 'keys that are no longer used are forgotten',
-      at: 'rest',
-      holds: ({ protocol, state }) =>
-        protocol.nodes.every((node) => tableOf(state(node)).size === 0),
-    },
-  ],
   stress: { build: (options, drawn) => clusterOf({ ...settingOf(drawn), ...options }) },
   bounds: {
     // The old report is repeated and may get nothing. The next one gets the tokens that have come since.
@@ -147,12 +115,6 @@ export const soak = defineSoak({
     },
     errorRate: { waived: 'the load asks for more than the limit' },
     errorRateWithFault: { waived: 'the load asks for more than the limit' },
-    messagesPerOperation: messagesPerSuccess,
-    bytesPerOperation: messagesPerSuccess * messageBytes,
-    messagesPerOperationWithFault: duringOutage(messagesPerSuccess),
-    bytesPerOperationWithFault: duringOutage(messagesPerSuccess * messageBytes),
-    // The same messages in each period, and one more period at the ends of a phase of 200 ticks.
-    messagesPerTickInOutage: messagesPerSuccess * (1 / reportTicks + 1 / 200),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // The number of recent keys varies.

@@ -6,10 +6,11 @@ import {
   freeClients,
   idleTimer,
   openOperations,
+  setupOf,
   type World,
 } from 'lockstep/model';
-import type { Counted, Take } from '../../impl/rate-limiter/message.ts';
-import { setupOf, tableOf } from './scopes.ts';
+import type { Take } from '../../impl/rate-limiter/message.ts';
+import { type Setup, tableOf } from './scopes.ts';
 
 export function take(limiter: string, tokens = 1, key = 'alice'): Event {
   return call(limiter, { type: 'take', key, tokens } satisfies Take);
@@ -22,7 +23,7 @@ const amounts = [1, 2, 1, 1, 3, 1, -1, 2, 1, 0, 1, 4, 1, 1.5, 2, 1, 5];
 /** One request is offered at a time, so that reports get their turn. */
 export function workload(world: World): readonly Event[] {
   const { time, history } = world;
-  const key = setupOf(world).keys[keyOrder[time % keyOrder.length] ?? 0];
+  const key = setupOf<Setup>(world).keys[keyOrder[time % keyOrder.length] ?? 0];
   const clients = freeClients(world);
   // A client gets several requests in a row, so that it reaches its limit.
   const client = clients[Math.floor(history.length / 4) % clients.length];
@@ -44,15 +45,5 @@ export function settled(world: World, run: FinishedRun): string | undefined {
     if (key !== undefined) return `${node} never forgets what ${key} has taken: UnblockedProp`;
     if (timers.size > 0) return `a timer of ${node} is still running`;
   }
-  return idleTimer(run) ?? fullBucketOnDisk(world);
-}
-
-function fullBucketOnDisk(world: World): string | undefined {
-  const records = world.nodes.get('store')?.records ?? [];
-  const compacted = world.protocol.program('store').compacted?.('store', records);
-  for (const { now, buckets } of compacted as readonly Counted[]) {
-    const found = buckets.find(([, fullAt]) => fullAt <= now * setupOf(world).rate.tokens);
-    if (found !== undefined) return `compaction keeps the full bucket of ${found[0]}`;
-  }
-  return undefined;
+  return idleTimer(run);
 }

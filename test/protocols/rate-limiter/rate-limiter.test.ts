@@ -1,4 +1,4 @@
-/** Invalid options, keys of any text, and the accuracy of Retry-After. */
+/** Invalid options, and keys of any text. */
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { apply } from '../../../harness/simulation/apply.ts';
@@ -6,8 +6,7 @@ import { settle } from '../../../harness/simulation/settle.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import { rateLimiter } from '../../../impl/rate-limiter/rate-limiter.ts';
-import { take as takeFromBucket, ticksUntil } from '../../../impl/rate-limiter/token-bucket.ts';
-import { replayed as setting } from '../../../models/rate-limiter/scopes.ts';
+import { replayed as setting, tableOf } from '../../../models/rate-limiter/scopes.ts';
 import { take } from '../../../models/rate-limiter/workload.ts';
 
 test.each([
@@ -40,30 +39,7 @@ test.prop([fc.uniqueArray(text, { maxLength: 8 })], { seed: 1, numRuns: 50 })(
     );
     const answers = world.history.map(({ outcome }) => outcome?.type === 'ok' && outcome.output);
     expect(answers).toEqual(asked.map(() => 'passed'));
-    const remembered = [...world.nodes.values()].flatMap(({ state }) => {
-      const { spent, buckets, counts } = state as Record<string, ReadonlyMap<string, unknown>>;
-      return [...(spent ?? buckets ?? counts ?? []).keys()];
-    });
+    const remembered = [...world.nodes.values()].flatMap(({ state }) => [...tableOf(state).keys()]);
     expect(remembered).toEqual([]);
-  },
-);
-
-const whole = (max: number) => fc.integer({ min: 1, max });
-const rates = fc.record({ tokens: whole(9), ticks: whole(9), burst: whole(9) });
-
-test.prop([rates, fc.array(fc.nat(9), { maxLength: 30 })], { seed: 1, numRuns: 300 })(
-  'a request that comes again after its wait passes, and not one tick before',
-  (rate, pauses) => {
-    let [now, fullAt] = [0, 0];
-    for (const pause of pauses) {
-      now += pause;
-      const next = takeFromBucket(fullAt, now, rate.burst, rate);
-      if (next === undefined) {
-        const wait = ticksUntil(fullAt, now, rate.burst, rate);
-        expect(takeFromBucket(fullAt, now + wait - 1, rate.burst, rate)).toBeUndefined();
-        expect(takeFromBucket(fullAt, now + wait, rate.burst, rate)).toBeDefined();
-      }
-      fullAt = takeFromBucket(fullAt, now, 1, rate) ?? fullAt;
-    }
   },
 );

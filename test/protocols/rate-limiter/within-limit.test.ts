@@ -4,11 +4,10 @@ import { timer } from '../../../harness/conformance/moves.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Setting } from '../../../impl/rate-limiter/message.ts';
-import { rateLimiter } from '../../../impl/rate-limiter/rate-limiter.ts';
 import { withinBound } from '../../../models/rate-limiter/bound.ts';
 import { mapping } from '../../../models/rate-limiter/mapping.ts';
 import { model } from '../../../models/rate-limiter/model.ts';
-import { replayed as setting } from '../../../models/rate-limiter/scopes.ts';
+import { clusterOf, replayed as setting } from '../../../models/rate-limiter/scopes.ts';
 import { take } from '../../../models/rate-limiter/workload.ts';
 import { brokenByChance } from '../../generated-history.ts';
 import { PlainStage } from '../../stage.ts';
@@ -18,7 +17,7 @@ const one: Setting = { ...setting, limiters: ['l1'], locals: [], alone: 0 };
 const judged = withinBound(one);
 
 function verdictOf(events: readonly Event[]): unknown {
-  const protocol = rateLimiter({ ...one, share: 8 });
+  const protocol = clusterOf({ ...setting, ...one, share: 8 });
   const stage = new PlainStage(createWorld(protocol, { strict: true }), mapping);
   for (const event of events) stage.take(event);
   return judged.judge(stage);

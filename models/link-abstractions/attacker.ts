@@ -89,13 +89,6 @@ export const repeat = (message: Tagged): Event => input(mallory, { type: 'repeat
 export const forge = (message: Tagged, change: Change): Event =>
   input(mallory, { type: 'forge', change, message });
 
-/** A message of a Byzantine sender, which has the key. */
-export function misbehave({ tag: _, ...message }: Tagged, change: Change): Event {
-  const fields = { ...message, ...change };
-  const tag = symbolicTag(fields);
-  return forge({ ...fields, tag }, { tag });
-}
-
 /** The replay of a message, and its forgeries. */
 export function attacksWith(message: Tagged, others: readonly string[]): readonly Event[] {
   const { source, dest, epoch } = message;

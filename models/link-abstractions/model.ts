@@ -1,5 +1,6 @@
 /** Links: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { perfectLinks, settled } from './deliveries.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -36,6 +37,9 @@ export const model = defineModel({
       expect: { violation: 'DebugNothingLost', states: 3 },
     },
     'MCAuthenticatedLink.cfg',
+    ...brokenConfigs({
+      'MCAuthenticatedLinkBrokenReflected.cfg': 'AuthenticityInv',
+    }),
   ],
   mapping,
   mappings: [{ mapping: stubbornMapping, config: 'MCStubbornLinkReplay.cfg' }],

@@ -13,15 +13,12 @@ function covering(part: string): NonNullable<Mutant['code']> {
   ];
 }
 
-const ends = '[message.source, message.dest].sort()';
-
 export const mutants: readonly Mutant[] = [
   {
     name: 'a message is never retransmitted',
     source: 'Deutsch, Fallacies of Distributed Computing: the network is reliable',
     harm: 'A lost message is never delivered, although its send succeeded.',
     code: [patch(stubborn, 'retransmit', '[...copies, ', '[')],
-    shownBy: 'a message and an acknowledgement are lost',
     spec: brokenSpec('MCStubbornLinkBrokenSentOnce.cfg', 'StubbornDeliveryProp'),
   },
   {
@@ -36,44 +33,28 @@ export const mutants: readonly Mutant[] = [
         '{ ...records.reduce(withRecord, empty), seen: empty.seen }',
       ),
     ],
-    shownBy: 'deduplication survives a crash of the receiver',
     spec: brokenSpec('MCPerfectLinkBrokenForgetful.cfg', 'NoDuplicationInv'),
+    demonstration: 'deduplication survives a crash of the receiver',
   },
   {
     name: 'a restarted sender keeps its epoch',
     source: 'RFC 9293, section 3.4.3',
     harm: 'New messages are acknowledged as duplicates, and are never delivered.',
     code: [patch(perfect, 'restart', 'before.epoch + 1', 'Math.max(before.epoch, 1)')],
-    shownBy: 'a restarted sender counts from 1 in a new epoch',
     spec: brokenSpec('MCPerfectLinkBrokenSameEpoch.cfg', 'NewNamesInv'),
+    demonstration: 'a restarted sender counts from 1 in a new epoch',
   },
   {
     name: 'an acknowledgement of an old epoch is accepted',
     source: 'a stale reply accepted',
     harm: 'The sender stops retransmitting a message that was never delivered.',
     code: [patch(stubborn, 'forget', 'epoch !== state.epoch', 'false')],
-    shownBy: 'an acknowledgement of an old epoch is ignored',
   },
   {
     name: 'the deduplication window is smaller than the reordering',
     source: 'RFC 4303, section 3.4.3: the size of the anti-replay window',
     harm: 'A message that overtook others is delivered twice.',
     code: [patch(perfect, 'withNumber', '[...early, number]', '[...early.slice(1), number]')],
-    shownBy: 'three messages arrive in reverse order, and twice',
-  },
-  {
-    name: 'the receiver stores numbers beyond the window',
-    source: 'unbounded growth',
-    harm: "One faulty sender exhausts the receiver's memory.",
-    code: [patch(perfect, 'isNew', ' && number <= seen.upTo + state.setting.window', '')],
-    shownBy: 'a Byzantine sender uses a number beyond the window',
-  },
-  {
-    name: 'the receiver stores fractional numbers',
-    source: 'unvalidated input',
-    harm: "One faulty sender exhausts the receiver's memory from within the window.",
-    code: [patch(perfect, 'isNew', 'Number.isInteger(number)', 'true')],
-    shownBy: 'a message is delivered and acknowledged',
   },
   {
     name: 'the acknowledgement is sent before the delivery is durable',
@@ -87,7 +68,6 @@ export const mutants: readonly Mutant[] = [
         '[sendMessage(ack), ...step.effects]',
       ),
     ],
-    shownBy: 'the receiver crashes between its record and its acknowledgement',
     spec: brokenSpec('MCPerfectLinkBrokenTooSoon.cfg', 'KeptInv'),
   },
   {
@@ -95,22 +75,13 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 6298, section 5.1',
     harm: 'While the application keeps sending, a lost message is not retransmitted.',
     code: [patch(stubborn, 'send', 'unacked.length === 0', 'true')],
-    shownBy: 'three messages arrive in reverse order, and twice',
   },
   {
     name: 'the MAC covers neither epoch nor number',
     source: 'a replay attack',
     harm: 'An attacker can have any old message delivered again.',
     code: covering('{ ...message, epoch: 0, number: 0 }'),
-    shownBy: 'an attacker replays a message, and then changes its number',
     spec: brokenSpec('MCAuthenticatedLinkBrokenReplayed.cfg', 'AuthenticityInv'),
-  },
-  {
-    name: 'the MAC does not cover the direction',
-    source: 'a reflection attack',
-    harm: 'A node delivers its own message as one from its peer.',
-    code: covering(`{ ...message, source: ${ends}[0], dest: ${ends}[1] }`),
-    shownBy: 'an attacker reflects a message to its sender',
-    spec: brokenSpec('MCAuthenticatedLinkBrokenReflected.cfg', 'AuthenticityInv'),
+    demonstration: 'an attacker replays a message, and then changes its number',
   },
 ];

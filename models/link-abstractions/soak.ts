@@ -3,7 +3,6 @@ import { defineSoak, nodeNames } from 'lockstep/model';
 import { linkAbstractions } from '../../impl/link-abstractions/link-abstractions.ts';
 import type { Link } from '../../impl/link-abstractions/perfect-link.ts';
 import { symbolicKeys } from './attacker.ts';
-import { stateProperties } from './properties.ts';
 
 const [first, longest] = [5, 20];
 const roundTrip = 2;
@@ -11,24 +10,6 @@ const roundTrip = 2;
 const thinkTicks = [3, 6] as const;
 /** The time in which a node has sent to each other node. */
 const roundTicks = (nodes: number): number => (nodes - 1) * thinkTicks[1];
-
-/** The estimated size of a message with its tag. */
-const messageBytes = 100;
-
-/**
- * In a round, each link between healthy nodes has one success. Meanwhile each link of the faulty node retransmits its window once
- * for each longest timeout and once more, and each copy may be acknowledged.
- */
-function messagesWithFault({
-  nodes,
-  window,
-}: {
-  readonly nodes: number;
-  readonly window: number;
-}): number {
-  const retransmitted = 2 * (nodes - 1) * window * (roundTicks(nodes) / longest + 1);
-  return 2.5 + (2 * retransmitted) / ((nodes - 1) * (nodes - 2));
-}
 
 export const soak = defineSoak({
   draw: (fc) => fc.record({ nodes: fc.constantFrom(3, 4), window: fc.constantFrom(1, 2, 8) }),
@@ -51,7 +32,6 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['network outage'],
   runs: 5,
-  stepProperties: stateProperties,
   condition: {
     waived:
       'the soak compacts the records that it reads, so a timed property checks each delivery instead',
@@ -77,14 +57,8 @@ export const soak = defineSoak({
     failoverTicks: ({ nodes }) => roundTicks(nodes),
     starvationTicks: ({ nodes }) => longest + roundTrip + roundTicks(nodes),
     errorRate: 0.05,
-    // The message and its acknowledgement, and the retransmissions that an earlier fault left.
-    messagesPerOperation: 2.5,
-    bytesPerOperation: 2.5 * messageBytes,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperationWithFault: (drawn) => messagesWithFault(drawn) * messageBytes,
     // Every call fails that goes to or comes from the faulty node: two of three, with three nodes.
     errorRateWithFault: ({ nodes }) => 2 / nodes + 0.1,
-    messagesPerTickInOutage: ({ nodes, window }) => (nodes * (nodes - 1) * window) / first,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

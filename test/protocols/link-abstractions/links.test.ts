@@ -3,9 +3,11 @@ import { expect, test } from 'vitest';
 import { arrive, copy } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { linkAbstractions } from '../../../impl/link-abstractions/link-abstractions.ts';
+import type { Setting } from '../../../impl/link-abstractions/message.ts';
 import { symbolicKeys } from '../../../models/link-abstractions/attacker.ts';
 import { deliveredTo, linkOf } from '../../../models/link-abstractions/mapping.ts';
 import { send } from '../../../models/link-abstractions/workload.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 import { Stage } from './stage.ts';
 
 test('a text that is sent twice is delivered twice, and a copy is not', () => {
@@ -43,4 +45,15 @@ test('999 early numbers collapse into one when the gap is filled', () => {
     upTo: 1_000,
     early: [],
   });
+});
+
+test('invalid options are refused', () => {
+  expectRefusedOptions<Omit<Setting, 'nodes'>>(
+    (options) => linkAbstractions({ nodes: [], ...options }, symbolicKeys),
+    [
+      [{ window: 0, timeoutTicks: [1, 2] }, 'window must be'],
+      [{ window: 1, timeoutTicks: [0, 2] }, 'timeoutTicks[0] must be'],
+      [{ window: 1, timeoutTicks: [1, 0] }, 'timeoutTicks[1] must be'],
+    ],
+  );
 });

@@ -2,9 +2,15 @@
  * The condition that callers rely on. `ok` carries the reply to the caller's own call. A rejected call never reached the service,
  * and enough calls to the same shard had failed before. The condition does not read the breaker's state.
  */
-import type { Condition, ConditionVerdict, RecordedOperation, World } from 'lockstep/model';
+import {
+  type Condition,
+  type ConditionVerdict,
+  type RecordedOperation,
+  setupOf,
+  type World,
+} from 'lockstep/model';
 import type { Operation } from '../../impl/circuit-breaker/message.ts';
-import { everSent, setupOf } from './scopes.ts';
+import { everSent, type Setup } from './scopes.ts';
 
 export const accurateResults: Condition = {
   name: 'accurate, with rejections only after failures',
@@ -24,7 +30,7 @@ function judgeEntry(world: World, entry: RecordedOperation): ConditionVerdict | 
   if (entry.outcome?.type !== 'fail') return undefined;
   if (everSent(world, 'Request').some((request) => request.body === body))
     return violation('rejected means not served', `${body} was rejected, and sent to the service`);
-  const { threshold } = setupOf(world).limits;
+  const { threshold } = setupOf<Setup>(world).limits;
   const failed = world.history.filter((other) => mayHaveFailed(other, entry)).length;
   if (failed >= threshold) return undefined;
   const words = `${body} to ${shard} was rejected after ${failed} failures there, not ${threshold}`;

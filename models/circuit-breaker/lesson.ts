@@ -1,12 +1,12 @@
 /** The picture of the circuit breaker for the study site. */
-import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import { type Cell, type Lesson, setupOf, type Widget, type World } from 'lockstep/model';
 import { charts } from './charts.ts';
-import { breakerOf, failingIn, setupOf } from './scopes.ts';
+import { breakerOf, failingIn, type Setup } from './scopes.ts';
 
 const tones = { closed: 'solid', 'half-open': 'pending', open: 'bad' } as const;
 
 function picture(world: World): readonly Widget[] {
-  const { shards, limits } = setupOf(world);
+  const { shards, limits } = setupOf<Setup>(world);
   const breaker = breakerOf(world);
   const calls = [...(breaker?.calls.values() ?? [])];
   const circuitOf = (shard: string): readonly Cell[] => {

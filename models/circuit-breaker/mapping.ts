@@ -2,11 +2,18 @@
  * The mapping to specs/circuit-breaker/CircuitBreaker.tla, from the breaker's state and the messages that were sent. The
  * specification calls Alice's first call `alice 1`.
  */
-import { defineSignature, type Effect, type MappedOf, stutter, type World } from 'lockstep/model';
+import {
+  defineSignature,
+  type Effect,
+  type MappedOf,
+  setupOf,
+  stutter,
+  type World,
+} from 'lockstep/model';
 import type { Caller, Message } from '../../impl/circuit-breaker/message.ts';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
-import { breakerOf, everSent, failingIn, setupOf } from './scopes.ts';
+import { breakerOf, everSent, failingIn, type Setup } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'CircuitBreaker',
@@ -27,7 +34,7 @@ type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
-    const { shards, specShards = shards } = setupOf(world);
+    const { shards, specShards = shards } = setupOf<Setup>(world);
     const codeName = (shard: string) => shards[specShards.indexOf(shard)] as string;
     const known = breakerOf(world)?.circuits.known ?? new Map<string, undefined>();
     const calls = [...(breakerOf(world)?.calls.values() ?? [])].map((call) => ({
@@ -91,7 +98,7 @@ export const mapping = spec.mapping({
 const nameOf = ({ client, number }: Caller): string => `${client} ${number}`;
 
 function inSpec(world: World, shard: string): string {
-  const { shards, specShards = shards } = setupOf(world);
+  const { shards, specShards = shards } = setupOf<Setup>(world);
   return specShards[shards.indexOf(shard)] ?? shard;
 }
 

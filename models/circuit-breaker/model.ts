@@ -1,12 +1,13 @@
 /** The circuit breaker: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type Event, type NodeId, usualFaults } from 'lockstep/model';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateResults } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timedOf } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, link, replayed } from './scopes.ts';
@@ -51,11 +52,14 @@ export const model = defineModel({
       expect: { violation: 'DebugRejected', states: 5 },
     },
     { file: 'MCCircuitBreakerDebugLate.cfg', expect: { violation: 'DebugLate', states: 6 } },
+    ...brokenConfigs({
+      'MCCircuitBreakerBrokenProbesGoOn.cfg': 'RefinesThreeStates',
+      'MCCircuitBreakerBrokenCallWhileOpen.cfg': 'NoCallWhileOpenInv',
+      'MCCircuitBreakerBrokenTooLate.cfg': 'OpensWithinInv',
+    }),
   ],
   mapping,
-  invariants,
-  stepProperties,
-  timed: timedOf(replayed),
+  checks,
   messageChecks: {},
   fairness: {
     waived: { Begin: 'the workload ends, while the callers of the specification go on' },

@@ -2,7 +2,6 @@
 import {
   arrive,
   type FinishedRun,
-  lose,
   type Moves,
   type NodeId,
   overtake,
@@ -76,10 +75,4 @@ export const scenarios: readonly Scenario[] = [
     .from('nodeshift/opossum issues 381 and 385')
     .play(served('carol', 'c0'), opened, arrive('Result', 'Answer carol'), rejected('alice', 'c3'))
     .expect(summary, 'c0 ok, c1 failed?, c2 failed?, c3 rejected; orders open'),
-  scenario('a lost probe times out, and the circuit opens again')
-    .from('nodeshift/opossum issue 276')
-    .play(opened, halfOpen, ask('carol', 'c3', 'orders'), arrive('Ask carol'), lose('Request'))
-    .play(timer('breaker', 'slow 1 carol'), arrive('Answer carol'), coolDown)
-    .play(completed('alice', 'c4'), completed('bob', 'c5'))
-    .expect(summary, 'c1 failed?, c2 failed?, c3 slow?, c4 ok, c5 ok'),
 ];

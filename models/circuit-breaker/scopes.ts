@@ -1,5 +1,11 @@
 /** The clusters in which the circuit breaker is checked, and readers of their state. */
-import type { LinkAssumption, NodeId, Protocol, World } from 'lockstep/model';
+import {
+  type LinkAssumption,
+  type NodeId,
+  type Protocol,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import type { Breaker } from '../../impl/circuit-breaker/breaker.ts';
 import { circuitBreaker } from '../../impl/circuit-breaker/circuit-breaker.ts';
 import type { Message, MessageOf, Setting } from '../../impl/circuit-breaker/message.ts';
@@ -22,14 +28,11 @@ export const replayed: Setup = {
   patienceTicks: 60,
 };
 
-export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
+export function clusterOf(setup: Setup): Protocol {
   const { clients, shards: _, ...options } = setup;
   const setting = { ...options, breaker: 'breaker', service: 'service' };
-  return { ...circuitBreaker(setting, clients), setup };
+  return withSetup(circuitBreaker(setting, clients), setup);
 }
-
-export const setupOf = ({ protocol }: World): Setup =>
-  (protocol as { setup?: Setup }).setup ?? replayed;
 
 /** A caller has a connection to the breaker, so its call arrives at most once. */
 export function link(_source: NodeId, _dest: NodeId, type: string): LinkAssumption {

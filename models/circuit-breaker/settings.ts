@@ -1,6 +1,5 @@
 /** The settings that random histories draw. */
 import { defineSettings, similarNames } from 'lockstep/model';
-import { timedOf } from './properties.ts';
 import { clusterOf, replayed } from './scopes.ts';
 
 export const settings = defineSettings({
@@ -28,7 +27,6 @@ export const settings = defineSettings({
     const { window, threshold, probes, shardsMax } = options.limits;
     return {
       protocol: clusterOf(setup),
-      timed: timedOf(setup),
       constants: { Window: window, Threshold: threshold, Probes: probes, MaxShards: shardsMax },
     };
   },

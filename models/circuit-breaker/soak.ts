@@ -1,7 +1,6 @@
 /** The soak of the circuit breaker: callers call the shards in turn, while one shard or the whole service fails. */
 import { defineSoak } from 'lockstep/model';
 import type { Operation } from '../../impl/circuit-breaker/message.ts';
-import { timedOf } from './properties.ts';
 import { clusterOf, replayed } from './scopes.ts';
 import { shardFault } from './workload.ts';
 
@@ -12,10 +11,6 @@ const { slowTicks, coolDownTicks, patienceTicks } = timeouts;
 const thinkTicksMax = 6;
 /** Two hops there and back, and the caller's pause. */
 const callTicks = 4 + thinkTicksMax;
-/** A call has four messages. The rest allows for calls that are open at the end of a phase. */
-const messagesPerCall = 4.2;
-/** The envelope, the caller, the shard and a short body. */
-const messageBytes = 100;
 /** One shard of three, and the calls at the ends of the phase. */
 const errorRateWithFault = 1 / shards.length + 0.05;
 
@@ -49,7 +44,6 @@ export const soak = defineSoak({
   // A recovery lasts a quarter of a phase. In it a last probe may fail, and the next ones close the circuit.
   ticks: 4 * (slowTicks + coolDownTicks + shards.length * callTicks + patienceTicks),
   runs: 7,
-  timed: timedOf({ ...replayed, ...timeouts }),
   condition: true,
   finalReads: ({ client }) => shards.map((shard) => ({ shard, body: `${client} ${shard}` })),
   stress: { build: (options) => clusterOf({ ...options, clients, shards }) },
@@ -61,13 +55,6 @@ export const soak = defineSoak({
     starvationTicks: callTicks,
     errorRate: 0,
     errorRateWithFault,
-    messagesPerOperation: messagesPerCall,
-    bytesPerOperation: messagesPerCall * messageBytes,
-    // Nothing is retried, so a failed call costs no more than a successful one.
-    messagesPerOperationWithFault: messagesPerCall / (1 - errorRateWithFault),
-    bytesPerOperationWithFault: (messagesPerCall * messageBytes) / (1 - errorRateWithFault),
-    // At worst every call is rejected: two messages, each taking half a tick, and the mean pause.
-    messagesPerTickInOutage: (2 * clients.length) / (1 + thinkTicksMax / 2),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

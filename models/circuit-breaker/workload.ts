@@ -8,11 +8,12 @@ import {
   input,
   type NodeId,
   openOperations,
+  setupOf,
   type World,
 } from 'lockstep/model';
 import type { Operation } from '../../impl/circuit-breaker/message.ts';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
-import { breakerOf, failingIn, setupOf } from './scopes.ts';
+import { breakerOf, failingIn, type Setup } from './scopes.ts';
 
 /** `ask('alice', 'c1', 'orders')` */
 export const ask = (client: NodeId, body: string, shard: string): Event =>
@@ -28,7 +29,7 @@ export const workload =
     const { length } = world.history;
     if (length >= callsMax) return [];
     const calls = freeClients(world).flatMap((client) =>
-      setupOf(world).shards.map((shard) => ask(client, `c${length + 1}`, shard)),
+      setupOf<Setup>(world).shards.map((shard) => ask(client, `c${length + 1}`, shard)),
     );
     // At most one fault is offered, so that calls are more frequent.
     return [...calls, ...shardFaults(world).slice(length % 3, (length % 3) + 1)];
@@ -37,13 +38,13 @@ export const workload =
 /** Each client calls one shard, once. */
 export const oneCallEach = (world: World): readonly Event[] =>
   freeClients(world, 1).flatMap((client) =>
-    setupOf(world).shards.map((shard) => ask(client, 'anything', shard)),
+    setupOf<Setup>(world).shards.map((shard) => ask(client, 'anything', shard)),
   );
 
 /** Each healthy shard may fail, and each failing one may recover. */
 export function shardFaults(world: World): readonly Event[] {
   if (!world.nodes.get('service')?.up) return [];
-  return setupOf(world).shards.map((shard) =>
+  return setupOf<Setup>(world).shards.map((shard) =>
     shardFault(failingIn(world).has(shard) ? 'recover' : 'fail', shard),
   );
 }
@@ -62,7 +63,7 @@ export function settled(world: World, run: FinishedRun): string | undefined {
   const breaker = breakerOf(world);
   for (const [shard, { mode, probesStarted }] of breaker?.circuits.known ?? []) {
     if (mode === 'open') return `the circuit of ${shard} stays open: LeavesOpenProp`;
-    if (probesStarted === setupOf(world).limits.probes)
+    if (probesStarted === setupOf<Setup>(world).limits.probes)
       return `${shard} waits for probes that have ended: RecoversWhenServiceHealthyProp`;
   }
   if ((breaker?.calls.size ?? 0) > 0) return 'the breaker tracks calls that have ended';

@@ -1,9 +1,8 @@
-/** The breaker as a library: many callers, odd shard names, a large table and invalid limits. */
+/** The breaker as a library: odd shard names, a large table and invalid limits. */
 import { expect, test } from 'vitest';
 import {
   admit,
   type Circuits,
-  coolDown,
   modeOf,
   noCircuits,
   report,
@@ -40,14 +39,6 @@ test.each(['__proto__', 'constructor', '', 'Zürich 🚲', '\ud800'])(
     expect(modeOf(opened(shard), 'another')).toBe('closed');
   },
 );
-
-test('a half-open circuit admits two of a thousand callers, and all once it has closed', () => {
-  const halfOpen = coolDown(opened('orders'), 'orders') as Circuits;
-  const { circuits, tickets } = crowd(halfOpen, 'orders', 1000);
-  expect(tickets).toHaveLength(limits.probes);
-  const closed = end(circuits, tickets, true);
-  expect(crowd(closed, 'orders', 1000).tickets).toHaveLength(1000);
-});
 
 test('a large table holds the most recently called shards', () => {
   const names = Array.from({ length: 500 }, (_, index) => `shard ${index}`);

@@ -6,4 +6,21 @@ export const recorded = {
     "MCCircuitBreakerForget.cfg": [494, 3573, 17],
     "MCCircuitBreakerLiveness.cfg": [638, 4715, 25],
   },
+  costs: {
+    "messagesPerOperation": 4.03,
+    "messagesPerOperationWithFault": 5.14,
+    "bytesPerOperation": 294,
+    "bytesPerOperationWithFault": 369,
+    "messagesPerTickInOutage": 0.822,
+  },
+  mutants: {
+    "a half-open circuit admits every call": 46,
+    "results from an earlier epoch are counted": 14,
+    "all shards share one circuit": 1,
+    "a late result cancels the cool-down timer": 38,
+    "a failed probe never frees its slot": 4,
+    "a rejected call counts as a failure": 46,
+    "the circuit closes after the cool-down without a probe": 1,
+    "a failed call is reported as having had no effect": 1,
+  },
 };

@@ -9,4 +9,20 @@ export const recorded = {
     "MCFairShare.cfg": [729, 1458, 1],
     "MCRttSampling.cfg": [107, 764, 7],
   },
+  costs: {
+    "messagesPerOperationWithFault": 26.8,
+    "bytesPerOperation": 2420,
+    "bytesPerOperationWithFault": 2200,
+    "messagesPerTickInOutage": 0.105,
+  },
+  mutants: {
+    "a partial ACK ends fast recovery": 3,
+    "the retransmission timer is not restarted after a timeout": 4,
+    "a timeout does not reduce the window": 1,
+    "the window grows while the sender is application-limited": 2,
+    "duplicate ACKs grow the window": 1,
+    "CUBIC forgets the window of the last loss": 8,
+    "retransmissions after a timeout give RTT samples": 3,
+    "a full queue always drops the arriving packet": 46,
+  },
 };

@@ -9,4 +9,21 @@ export const recorded = {
     "MCDatagramTransportLiveness.cfg": [3049, 5184, 27],
     "MCMigration.cfg": [271, 609, 15],
   },
+  costs: {
+    "messagesPerOperation": 6.67,
+    "messagesPerOperationWithFault": 6.72,
+    "bytesPerOperation": 785,
+    "bytesPerOperationWithFault": 706,
+    "messagesPerTickInOutage": 0.235,
+  },
+  mutants: {
+    "a retransmission has the number of the lost packet": 1,
+    "all streams share one reorder buffer": 17,
+    "snapshots are applied in the order of their arrival": 40,
+    "an acknowledgement of a packet that was never sent is believed": 4,
+    "the connection's credit is ignored": 8,
+    "the server migrates without validating the path": 1,
+    "the amplification limit is counted for the connection": 1,
+    "a restart keeps the connection ID": 1,
+  },
 };

@@ -10,4 +10,20 @@ export const recorded = {
     "MCHttpConnectionLiveness.cfg": [294, 1751, 11],
     "MCPreconditions.cfg": [16, 19320, 6],
   },
+  costs: {
+    "messagesPerOperation": 2.48,
+    "messagesPerOperationWithFault": 2.37,
+    "bytesPerOperation": 252,
+    "bytesPerOperationWithFault": 242,
+    "messagesPerTickInOutage": 0.185,
+  },
+  mutants: {
+    "a POST is retried after its connection failed": 1,
+    "pipelined responses are sent as soon as they are ready": 12,
+    "If-Match accepts a weak ETag": 2,
+    "a 5xx response is reported as a definite failure": 15,
+    "closing a connection frees its slots while the handlers run on": 1,
+    "every request is retried after a GOAWAY": 2,
+    "a deleted resource forgets its version": 32,
+  },
 };

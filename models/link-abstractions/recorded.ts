@@ -8,4 +8,21 @@ export const recorded = {
     "MCPerfectLinkLivenessNoCrash.cfg": [71, 101, 7],
     "MCAuthenticatedLink.cfg": [117, 253, 9],
   },
+  costs: {
+    "messagesPerOperation": 2.01,
+    "messagesPerOperationWithFault": 4,
+    "bytesPerOperation": 153,
+    "bytesPerOperationWithFault": 309,
+    "messagesPerTickInOutage": 0.74,
+  },
+  mutants: {
+    "a message is never retransmitted": 1,
+    "the deduplication table is volatile": 1,
+    "a restarted sender keeps its epoch": 1,
+    "an acknowledgement of an old epoch is accepted": 6,
+    "the deduplication window is smaller than the reordering": 1,
+    "the acknowledgement is sent before the delivery is durable": 1,
+    "every new message restarts the retransmission timer": 13,
+    "the MAC covers neither epoch nor number": 1,
+  },
 };

@@ -11,4 +11,21 @@ export const recorded = {
     "MCBackpressureLivenessLarge.cfg": [17967, 58536, 40],
     "MCGoodput.cfg": [4664, 13993, 13],
   },
+  costs: {
+    "messagesPerOperation": 21.7,
+    "messagesPerOperationWithFault": 25.1,
+    "bytesPerOperation": 1360,
+    "bytesPerOperationWithFault": 1580,
+    "messagesPerTickInOutage": 2,
+  },
+  mutants: {
+    "the queue is unbounded": 1,
+    "a standing queue stays FIFO": 103,
+    "shedding ignores priority": 1,
+    "requests are forwarded without a credit": 1,
+    "the concurrency limit counts queueing time as latency": 1,
+    "the concurrency limit grows while it is unused": 1,
+    "lost credits are never renewed": 4,
+    "credits of an old epoch are accepted": 2,
+  },
 };

@@ -9,4 +9,21 @@ export const recorded = {
     "MCSharedLimitInTimeAlone.cfg": [3204, 13268, 25],
     "MCSharedLimitInTimeLarge.cfg": [98079, 318782, 29],
   },
+  costs: {
+    "messagesPerOperation": 3.68,
+    "messagesPerOperationWithFault": 12.9,
+    "bytesPerOperation": 252,
+    "bytesPerOperationWithFault": 930,
+    "messagesPerTickInOutage": 0.56,
+  },
+  mutants: {
+    "the counter and its expiry are written separately": 1,
+    "the store's clock restarts at zero after a crash": 4,
+    "the window is fixed instead of sliding": 12,
+    "the cost of a token is rounded down to whole ticks": 1,
+    "a repeated report is counted twice": 1,
+    "a duplicated refill is applied twice": 1,
+    "a limiter refills its whole share, whatever the store grants": 3,
+    "a limiter fails open without a quota": 1,
+  },
 };

@@ -9,7 +9,7 @@ import {
   input,
   type Program,
   type Protocol,
-  sameData,
+  
   type World,
 } from 'lockstep/model';
 import type { Content, Message } from '../../impl/tls/message.ts';
@@ -86,5 +86,3 @@ export function illegalVariants(message: Message): readonly Message[] {
   });
 }
 
-export const isIllegal = (message: Message | undefined): boolean =>
-  message !== undefined && illegalVariants(message).some((one) => sameData(one, message));

@@ -16,7 +16,7 @@ import type { Host } from '../../impl/tls/host.ts';
 import type { Content, Message } from '../../impl/tls/message.ts';
 import type { Operation } from '../../impl/tls/tls.ts';
 import { outcomeIn } from '../lib/step-io.ts';
-import { isGenuine, isIllegal } from './attacker.ts';
+import { illegalVariants, isGenuine } from './attacker.ts';
 import { partsOfRecord, symbolic } from './symbolic.ts';
 
 /** The attacker is a node too, and has no state. */
@@ -145,9 +145,13 @@ export const stepProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Host>(
-    'a record that breaks the rules of the handshake aborts the connection',
-    (step) => isIllegal(messageIn(step)) && (isNextRecord(step) || isConnected(step)),
-    (step) => endsOf(step)[1] === undefined,
+    'a record that breaks the rules of the handshake would abort the connection',
+    (step) => isNextRecord(step) || isConnected(step),
+    (step) =>
+      illegalVariants(messageIn(step) as Message).every((variant) => {
+        const result = step.world.protocol.program(step.node).receive(step.before, variant);
+        return !((result?.state ?? step.before) as Host).connections.has(variant.connection);
+      }),
   ),
   stepProperty<Host>(
     'after the handshake, a record that fails to decrypt aborts the connection',

@@ -9,4 +9,19 @@ export const recorded = {
     "MCTlsRecordLiveness.cfg": [1683, 3827, 9],
     "MCTlsRotation.cfg": [191, 309, 23],
   },
+  costs: {
+    "messagesPerOperation": 4.1,
+    "messagesPerOperationWithFault": 4.42,
+    "messagesPerTickInOutage": 0.41,
+  },
+  mutants: {
+    "the signature does not cover the ClientHello": "Mallory removes the strong group from the ClientHello",
+    "the client does not verify the signature": 3,
+    "the client does not check the name in the certificate": 22,
+    "a ticket is accepted more than once": 1,
+    "the sequence number restarts without a new key": 25,
+    "the end of the transport counts as close_notify": 2,
+    "a new certificate is presented on its first day": 51,
+    "Finished is not verified": 1,
+  },
 };

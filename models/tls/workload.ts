@@ -17,7 +17,7 @@ import type { Host } from '../../impl/tls/host.ts';
 import type { Message } from '../../impl/tls/message.ts';
 import type { Operation } from '../../impl/tls/tls.ts';
 import { pickerOf } from '../lib/picker.ts';
-import { downgraded, genuineIn, illegalVariants, isGenuine, say, sentIn } from './attacker.ts';
+import { downgraded, genuineIn,  isGenuine, say, sentIn } from './attacker.ts';
 import { finishedBy, transplanted, withoutProofs } from './downgrade-attack.ts';
 import { agreedIn } from './handshakes.ts';
 
@@ -66,7 +66,7 @@ function attacks(world: World): readonly Event[] {
   const inFlight = (world.network.inFlight as readonly Message[]).filter(isGenuine);
   const all = inFlight.length > 0 && world.time % 3 > 0 ? inFlight : genuineIn(world);
   const message = all[world.time % all.length];
-  return message ? [...attacksWith(world, message), ...illegalVariants(message)].map(say) : [];
+  return message ? attacksWith(world, message).map(say) : [];
 }
 
 function attacksWith(world: World, message: Message): readonly Message[] {

@@ -1,8 +1,8 @@
 /** The HTTP API of `lockstep run rate-limiter --listen`: one endpoint for each algorithm, which answers 200 or 429. */
 import type { HttpRoute, ListenScope, NodeId } from 'lockstep/model';
 import type { Answer, Setting, Take } from '../../impl/rate-limiter/message.ts';
-import { rateLimiter } from '../../impl/rate-limiter/rate-limiter.ts';
 import { withScaledTimers } from '../lib/rewritten-effects.ts';
+import { clusterOf, replayed } from './scopes.ts';
 
 /** The limiters count in quarters of a second. This is their tick in those of the runtime. */
 const tickOf = (tickMillis: number): number => Math.ceil(250 / tickMillis);
@@ -93,7 +93,8 @@ export function listenWith(base: Setting): ListenScope {
     },
   ];
   return {
-    protocol: ({ tickMillis }) => withScaledTimers(rateLimiter(setting), tickOf(tickMillis)),
+    protocol: ({ tickMillis }) =>
+      withScaledTimers(clusterOf({ ...replayed, ...setting }), tickOf(tickMillis)),
     adapter: {
       type: 'http',
       routes: endpoints.map(routeOf),

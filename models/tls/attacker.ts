@@ -9,7 +9,6 @@ import {
   input,
   type Program,
   type Protocol,
-  
   type World,
 } from 'lockstep/model';
 import type { Content, Message } from '../../impl/tls/message.ts';
@@ -85,4 +84,3 @@ export function illegalVariants(message: Message): readonly Message[] {
     return { ...message, records: records.with(-1, { ...last, sealed }) };
   });
 }
-

@@ -13,7 +13,7 @@ import {
 } from 'lockstep/model';
 import type { Connection } from '../../impl/tls/connection.ts';
 import type { Host } from '../../impl/tls/host.ts';
-import type { Content, Message } from '../../impl/tls/message.ts';
+import type { Content, Handshake, Message } from '../../impl/tls/message.ts';
 import type { Operation } from '../../impl/tls/tls.ts';
 import { outcomeIn } from '../lib/step-io.ts';
 import { illegalVariants, isGenuine } from './attacker.ts';
@@ -191,6 +191,18 @@ export const stepProperties: readonly StepProperty[] = [
       return answer.isResumed === issued.has(identity) && !step.after.issued.has(identity);
     },
   ),
+  stepProperty<Host>("a server's signature covers the whole transcript", isHello, (step) => {
+    const replies = sent(step, 'ServerHello');
+    const flight = opened(replies)[0]?.contents ?? [];
+    const hellos = [messageIn(step)?.records[0], replies[0]?.records[0]];
+    return flight.every(
+      (content, at) =>
+        content.type !== 'CertificateVerify' ||
+        content.signature.includes(
+          symbolic.hash([...hellos, ...flight.slice(0, at)] as Handshake[]),
+        ),
+    );
+  }),
   stepProperty<Host>(
     'a client offers a ticket once, and only before it expires',
     (step) => callIn(step, 'connect') !== undefined && sent(step, 'ClientHello').length > 0,

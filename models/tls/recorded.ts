@@ -15,7 +15,7 @@ export const recorded = {
     "messagesPerTickInOutage": 0.41,
   },
   mutants: {
-    "the signature does not cover the ClientHello": "Mallory removes the strong group from the ClientHello",
+    "the signature does not cover the ClientHello": 1,
     "the client does not verify the signature": 3,
     "the client does not check the name in the certificate": 22,
     "a ticket is accepted more than once": 1,

@@ -17,7 +17,7 @@ import type { Host } from '../../impl/tls/host.ts';
 import type { Message } from '../../impl/tls/message.ts';
 import type { Operation } from '../../impl/tls/tls.ts';
 import { pickerOf } from '../lib/picker.ts';
-import { downgraded, genuineIn,  isGenuine, say, sentIn } from './attacker.ts';
+import { downgraded, genuineIn, isGenuine, say, sentIn } from './attacker.ts';
 import { finishedBy, transplanted, withoutProofs } from './downgrade-attack.ts';
 import { agreedIn } from './handshakes.ts';
 

@@ -1,10 +1,9 @@
 /** The clusters of the model. Node names tell the role: `m1` and `manager`, `e1`, `custodian`, and the front ends. */
-import { nodeNames, type Protocol, type World } from 'lockstep/model';
+import { nodeNames, type Protocol, withSetup } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
 import type { Limits } from '../../impl/blob-store/limits.ts';
 import type { Message } from '../../impl/blob-store/message.ts';
 import type { Message as RaftMessage } from '../../impl/raft/message.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { singleServer } from './single-server.ts';
 
@@ -39,10 +38,8 @@ export const fixed: Cluster = {
   graceScans: 1,
 };
 
-const documented = { copies: 3, attemptsMax: 6, storageTicks: 10, scanExtents: 256 };
-
 /** A small log and frequent snapshots. */
-export const raft = {
+const raft = {
   segmentFrames: 16,
   frameBytes: 512,
   snapshotEntries: 6,
@@ -50,10 +47,8 @@ export const raft = {
   heartbeatTicks: 10,
 };
 
-export function protocolFor(
-  cluster: Cluster,
-  frontEnds = clients,
-): Protocol & { readonly cluster: Cluster } {
+/** The store without its checks, for the scopes of refinement. */
+export function storeFor(cluster: Cluster, frontEnds: readonly string[]): Protocol {
   const { raftServers, nodeCount, custodianCount, ...limits } = cluster;
   const manager =
     raftServers === 0
@@ -61,17 +56,8 @@ export function protocolFor(
       : { managers: nodeNames('m', raftServers), raft };
   const extentNodes = nodeNames('e', nodeCount);
   const custodians = ['custodian', 'custodian2'].slice(0, custodianCount);
-  return {
-    ...blobStore({
-      ...manager,
-      extentNodes,
-      custodians,
-      clients: frontEnds,
-      ...withoutDefaults(limits, documented),
-    }),
-    cluster,
-  };
+  return blobStore({ ...manager, extentNodes, custodians, clients: frontEnds, ...limits });
 }
 
-export const clusterOf = ({ protocol }: World): Cluster =>
-  (protocol as { cluster?: Cluster }).cluster ?? fixed;
+export const protocolFor = (cluster: Cluster): Protocol =>
+  withSetup(storeFor(cluster, clients), cluster);

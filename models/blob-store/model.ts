@@ -1,14 +1,14 @@
 /** The blob store: what is checked, the expected results, and the evidence that a run must give. */
 import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { blobMap } from './blob-map.ts';
 import { clients, fixed, protocolFor } from './cluster.ts';
 import { indexMapping } from './index-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mutants } from './mutants.ts';
-import { invariants } from './node-properties.ts';
-import { stepProperties } from './properties.ts';
+import { checks, invariants } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { failureScope, indexScope, repairScope, sealScope } from './refinement.ts';
 import { scenarios } from './scenarios.ts';
@@ -16,7 +16,6 @@ import { settings } from './settings.ts';
 import { settled } from './settled.ts';
 import { soak } from './soak.ts';
 import { streamMapping } from './stream-mapping.ts';
-import { timedFor } from './timed.ts';
 import { anything, calls } from './workload.ts';
 
 const config = 'MCExtentStreamReplay.cfg';
@@ -34,6 +33,10 @@ export const model = defineModel({
     'MCExtentStreamLiveness.cfg',
     { file: 'MCExtentStreamDebugUnacked.cfg', expect: { violation: 'DebugOnlyAcked', states: 6 } },
     'MCBlobIndex.cfg',
+    ...brokenConfigs({
+      'MCExtentStreamBrokenOneAck.cfg': 'AckedSurviveSealInv',
+      'MCExtentStreamBrokenZombie.cfg': 'SealedReplicasInv',
+    }),
   ],
   mapping: streamMapping(1),
   mappings: [
@@ -41,8 +44,7 @@ export const model = defineModel({
     { mapping: indexMapping, config: 'MCBlobIndexReplay.cfg' },
   ],
   invariants,
-  stepProperties,
-  timed: timedFor(fixed),
+  checks,
   soak,
   messageChecks,
   fairness: { waived: { Seal: onRequest, Adopt: onRequest, Repair: onRequest } },

@@ -5,4 +5,21 @@ export const recorded = {
     "MCExtentStreamLiveness.cfg": [3734, 17491, 16],
     "MCBlobIndex.cfg": [2380, 42302, 14],
   },
+  costs: {
+    "messagesPerOperation": 28.2,
+    "messagesPerOperationWithFault": 30,
+    "bytesPerOperation": 4460,
+    "bytesPerOperationWithFault": 4430,
+    "messagesPerTickInOutage": 0.297,
+    "messagesPerTickAtRest": 1.33,
+  },
+  mutants: {
+    "a majority acknowledges an append, while one replica decides the seal": 1,
+    "the seal takes the largest length": 8,
+    "a stale writer appends to a sealed extent": 1,
+    "a commit does not check that its extents still exist": 39,
+    "the collector trusts its scan": 1,
+    "checksums are verified on writes only": 2,
+    "the directory is not synced for a new extent": 1,
+  },
 };

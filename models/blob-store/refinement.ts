@@ -18,10 +18,9 @@ import { protocolOf } from '../../impl/lib/define-protocol.ts';
 import type { Store } from '../../impl/raft/state-machine.ts';
 import { withStoppedClocks } from '../lib/raft-group.ts';
 import { withoutEffects } from '../lib/rewritten-effects.ts';
-import { clients, fixed, protocolFor } from './cluster.ts';
+import { clients, fixed, storeFor } from './cluster.ts';
 import { indexedKeys, indexMapping } from './index-mapping.ts';
 import { extentsIn, newestStore } from './metadata.ts';
-
 import { put } from './workload.ts';
 
 const close: CustodianInput = { type: 'close', extent: 1 };
@@ -47,7 +46,7 @@ function isLost(message: Message, { reportsMin, failed }: ExtentScope): boolean 
 }
 
 /** No timer fires, some messages are lost, and so is the commit, which lets the extent be collected. */
-function reduced(protocol: Protocol, scope: ExtentScope): Protocol & { readonly isReduced: true } {
+function reduced(protocol: Protocol, scope: ExtentScope): Protocol {
   const isDropped = (effect: Effect): boolean =>
     effect.kind === 'setTimer' ||
     (effect.kind === 'send' && isLost(effect.message as Message, scope));
@@ -57,7 +56,7 @@ function reduced(protocol: Protocol, scope: ExtentScope): Protocol & { readonly 
       message.request?.operation.type === 'commit' ? undefined : own.receive(state, message, now);
     return { ...own, receive };
   };
-  return { ...withStoppedClocks({ ...protocol, program }), isReduced: true };
+  return withStoppedClocks({ ...protocol, program });
 }
 
 /** One put of one block. */
@@ -75,7 +74,7 @@ function extentScope(config: string, scope: ExtentScope) {
       .map((given) => input('custodian', given));
   };
   const cluster = { ...fixed, nodeCount: copies, copies, deadScans: failed === undefined ? 9 : 1 };
-  const protocol = reduced(protocolFor(cluster, ['alice']), scope);
+  const protocol = reduced(storeFor(cluster, ['alice']), scope);
   const options = { network: 'set' } as const;
   return { config, protocol, options, workload, faults: [], crashesMax: 0, worldsMax: 12_000 };
 }

@@ -2,9 +2,6 @@
 import { defineSettings, nodeNames, similarNames, usualFaults, type World } from 'lockstep/model';
 import { fixed, protocolFor } from './cluster.ts';
 
-import { propertiesFor } from './properties.ts';
-import { timedFor } from './timed.ts';
-
 /** Raft needs more events for a command, and a clock to keep its leader. A server with a rotten log halts, which Raft's model covers. */
 const onRaft = {
   faults: [...usualFaults, 'torn write'],
@@ -41,9 +38,6 @@ export const settings = defineSettings({
       survives: [raftServers === 3 ? ['m1', 'e2'] : ['e1'], ['custodian']].slice(
         spares > 0 && copies > 1 ? 0 : 1,
       ),
-
-      stepProperties: propertiesFor(cluster),
-      timed: timedFor(cluster),
     };
   },
 });

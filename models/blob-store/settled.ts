@@ -7,6 +7,7 @@ import {
   type Move,
   openOperations,
   reboot,
+  setupOf,
   toHistory,
   type World,
   work,
@@ -17,7 +18,7 @@ import type { Operation } from '../../impl/blob-store/message.ts';
 import type { Extent } from '../../impl/blob-store/stream-manager.ts';
 import { playedOrThrow } from '../lib/played-or-throw.ts';
 import { blobMap } from './blob-map.ts';
-import { clusterOf, isExtentNode } from './cluster.ts';
+import { type Cluster, isExtentNode } from './cluster.ts';
 import { extentsIn, newestStore } from './metadata.ts';
 import { keysOf } from './settings.ts';
 import { scan } from './workload.ts';
@@ -103,7 +104,7 @@ function isServed(world: World): boolean {
 export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
-  const { copies, deadScans, graceScans, scanExtents, raftServers } = clusterOf(world);
+  const { copies, deadScans, graceScans, scanExtents, raftServers } = setupOf<Cluster>(world);
   const nodes = [...world.nodes].filter(([name]) => isExtentNode(name));
   const faults = nodes.reduce(
     (sum, [, { up, diskFaults = 0 }]) => sum + diskFaults + Number(!up),

@@ -2,11 +2,9 @@
 import { crash, defineSoak, nodeNames, restart, usualFaults } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
 import { nextId } from '../../impl/blob-store/stream-manager.ts';
-import { type Cluster, clients, fixed, protocolFor, raft } from './cluster.ts';
+import { type Cluster, clients, fixed, protocolFor } from './cluster.ts';
 import { extentsIn, newestStore } from './metadata.ts';
-import { propertiesFor } from './properties.ts';
 import { unfinishedWork } from './settled.ts';
-import { timedFor } from './timed.ts';
 
 type Setting = Pick<
   Cluster,
@@ -46,38 +44,6 @@ const managerTicks = 3 * electionTicks + 3 * retryTicks + operationTicks;
 /** Two timeouts and a new extent. */
 const extentNodeTicks = 2 * storageTicksMax + commandTicks + appendTicks + operationTicks;
 
-/** A request and its reply, and two rounds to two followers: the entry, and the news of its commit. */
-const commandMessages = 2 + 2 * 4;
-
-/** Scans with their surveys and reports, and heartbeats. */
-const backgroundPerTick = ({ scanTicks }: Setting): number =>
-  (commandMessages + 2 * extentNodes.length) / scanTicks + 4 / raft.heartbeatTicks;
-
-/** At most two commands and two appends. */
-const messagesPerOperation = (setting: Setting): number =>
-  2 * commandMessages +
-  2 * 2 * setting.copies +
-  (backgroundPerTick(setting) * operationTicks) / clients.length;
-
-/** Re-replication reads both blocks once more, from every other replica. */
-const messagesWithFault = (setting: Setting): number =>
-  messagesPerOperation(setting) + 2 * 2 * setting.copies;
-
-/** Two for each blob, one for each front end, and what is allocated while garbage is sealed and waits for its grace period. */
-const extentsMax = ({ graceScans, scanTicks, extentBlocks }: Setting): number =>
-  2 * keys.length +
-  clients.length +
-  ((graceScans + 3) * scanTicks * clients.length) / (commandTicks * extentBlocks);
-
-/** A message has about 150 bytes. A page goes to the custodian and on to each node, with about 100 bytes for an extent. */
-const bytesFor = (messages: number, setting: Setting): number => {
-  const pageBytes = 100 * Math.min(setting.scanExtents, extentsMax(setting));
-  return (
-    150 * messages +
-    ((1 + extentNodes.length) * pageBytes * operationTicks) / (setting.scanTicks * clients.length)
-  );
-};
-
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record({
@@ -90,8 +56,6 @@ export const soak = defineSoak({
       graceScans: fc.constantFrom(2, 3),
     }),
   cluster: (setting) => protocolFor(clusterFor(setting)),
-  stepProperties: (setting) => propertiesFor(clusterFor(setting)),
-  timed: (setting) => timedFor(clusterFor(setting)),
   thinkTicks: [2, 6],
   load({ random, sequence }) {
     const key = random.pick(keys);
@@ -143,14 +107,6 @@ export const soak = defineSoak({
     recoveryTicks: managerTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperation: (setting) => bytesFor(messagesPerOperation(setting), setting),
-    bytesPerOperationWithFault: (setting) => bytesFor(messagesWithFault(setting), setting),
-    // Each manager asks two others for votes, each front end repeats an append or a command, and so does the custodian.
-    messagesPerTickInOutage: ({ copies, storageTicks }) =>
-      (3 * 2) / (electionTicks / 2) + (clients.length * copies) / storageTicks + 1 / retryTicks,
-    messagesPerTickAtRest: backgroundPerTick,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -9,8 +9,6 @@ import { keysOf } from './settings.ts';
 export const put = (client: string, value: string, key = 'photo'): Event =>
   call(client, { type: 'put', key, value });
 export const get = (client: string, key = 'photo'): Event => call(client, { type: 'get', key });
-export const remove = (client: string, key = 'photo'): Event =>
-  call(client, { type: 'delete', key });
 export const scan = input('custodian', { type: 'scan' });
 export const close = (extent: number): Event => input('custodian', { type: 'close', extent });
 

@@ -1,21 +1,21 @@
 /** Configuration distribution: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
+import { defineModel, nodeNames, usualFaults, withSetup } from 'lockstep/model';
 import { configDistribution } from '../../impl/config-distribution/config-distribution.ts';
 import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { effectiveConfigs } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { stepPropertiesOf } from './properties.ts';
+import { checks, delayTicks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { scheduleMapping } from './schedule-mapping.ts';
-import { type Cluster, clusterOf, protocolFor, replayed } from './scopes.ts';
+import { type Cluster, protocolFor, replayed } from './scopes.ts';
 import { settings, survivesOf } from './settings.ts';
 import { soak } from './soak.ts';
-import { delayTicks, timedOf } from './timed.ts';
 import { goodBadGood, goodGood, scripted, settled, workload } from './workload.ts';
 
 function refined(name: string, changes: Partial<Cluster>) {
@@ -60,11 +60,14 @@ export const model = defineModel({
     { file: 'MCConfigDistributionDebugDisagree.cfg', expect: { violation: 'DebugDisagree' } },
     'MCSchedule.cfg',
     { file: 'MCScheduleDebugCollision.cfg', expect: { violation: 'DebugCollision' } },
+    ...brokenConfigs({
+      'MCConfigDistributionBrokenNoResync.cfg': 'ConvergesProp',
+      'MCConfigDistributionBrokenPushedWork.cfg': 'ConstantWorkProp',
+    }),
   ],
   mapping,
   mappings: [{ mapping: scheduleMapping, config: 'MCScheduleReplay.cfg' }],
-  stepProperties: stepPropertiesOf(({ world }) => clusterOf(world)),
-  timed: timedOf(replayed),
+  checks,
   soak,
   messageChecks: {},
   fairness: { retransmits: true },
@@ -94,8 +97,10 @@ export const model = defineModel({
     { ...refined('RefineDeltas', { mode: 'deltas' }), workload: scripted(goodBadGood) },
   ],
   run: {
-    protocol: (servers?: number) =>
-      configDistribution({ ...realOptions, stores: nodeNames('s', servers ?? 2) }),
+    protocol: (servers?: number) => {
+      const stores = nodeNames('s', servers ?? 2);
+      return withSetup(configDistribution({ ...realOptions, stores }), { ...real, stores });
+    },
     workload: workload(Number.POSITIVE_INFINITY, real),
     status,
   },

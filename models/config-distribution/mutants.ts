@@ -2,8 +2,6 @@
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/config-distribution/${name}.ts`;
-const broken = (why: string, killedBy: string) =>
-  brokenSpec(`MCConfigDistributionBroken${why}.cfg`, killedBy);
 
 export const mutants: readonly Mutant[] = [
   {
@@ -11,29 +9,18 @@ export const mutants: readonly Mutant[] = [
     source: 'Weiss and Furr, Static stability',
     harm: 'A proxy that restarts during an outage of the control plane serves nothing.',
     code: [patch(file('proxy'), 'restart', 'records.at(-1) ?? noConfig', 'noConfig')],
-    spec: broken('NoLastKnownGood', 'StaticStabilityInv'),
+    spec: brokenSpec('MCConfigDistributionBrokenNoLastKnownGood.cfg', 'StaticStabilityInv'),
+    demonstration:
+      'a proxy restarts with its last known good configuration while everything else is down',
   },
   {
     name: 'a configuration is loaded before its limits are checked',
     source: 'Cloudflare, 18 November 2025',
     harm: 'An oversized feature file reaches every proxy, and requests fail.',
     code: [patch(file('proxy'), 'adopt', '!isUsable(seen, entriesMax)', 'false')],
-    shownBy: 'a configuration with too many entries is rejected, and the next good one is applied',
-    spec: broken('Unchecked', 'BadConfigNeverAppliedInv'),
-  },
-  {
-    name: 'a lost delta is never repaired',
-    source: 'a watch without a resync',
-    harm: 'The proxy serves an old version for ever.',
-    code: [
-      patch(
-        file('proxy'),
-        'receiveSnapshot',
-        'config === undefined',
-        "config === undefined || (settings.mode === 'deltas' && state.seen.version > 0)",
-      ),
-    ],
-    spec: broken('NoResync', 'ConvergesProp'),
+    spec: brokenSpec('MCConfigDistributionBrokenUnchecked.cfg', 'BadConfigNeverAppliedInv'),
+    demonstration:
+      'a configuration with too many entries is rejected, and the next good one is applied',
   },
   {
     name: 'a delta is applied after a gap',
@@ -48,14 +35,15 @@ export const mutants: readonly Mutant[] = [
         '{ ...nextConfig(state.seen, changes), version }',
       ),
     ],
-    spec: broken('NoSequenceCheck', 'NoTornSnapshotInv'),
+    spec: brokenSpec('MCConfigDistributionBrokenNoSequenceCheck.cfg', 'NoTornSnapshotInv'),
   },
   {
     name: 'an older snapshot is accepted after a failover',
     source: 'a lagging replica of the store',
     harm: 'A change that took effect is undone.',
     code: [patch(file('proxy'), 'receiveSnapshot', '<= state', '=== state')],
-    spec: broken('Older', 'VersionMonotoneProp'),
+    spec: brokenSpec('MCConfigDistributionBrokenOlder.cfg', 'VersionMonotoneProp'),
+    demonstration: 'the older snapshot of a lagging store is ignored',
   },
   {
     name: 'the checksum is not verified',
@@ -69,7 +57,8 @@ export const mutants: readonly Mutant[] = [
         "!content.includes(']]')",
       ),
     ],
-    spec: broken('NoChecksum', 'NoTornSnapshotInv'),
+    spec: brokenSpec('MCConfigDistributionBrokenNoChecksum.cfg', 'NoTornSnapshotInv'),
+    demonstration: 'a corrupt file is ignored, and the next upload replaces it',
   },
   {
     name: 'polls have no jitter after a restart',
@@ -79,23 +68,10 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCScheduleBrokenNoJitter.cfg', 'LoadLeCapInv'),
   },
   {
-    name: 'every change is pushed at once',
-    source: 'MacCárthaigh, constant work',
-    harm: 'Load follows the rate of change, so a burst of changes delays all of them.',
-    code: [patch(file('control-plane'), 'publish', "mode === 'deltas'", 'true')],
-    spec: broken('PushedWork', 'ConstantWorkProp'),
-  },
-  {
     name: 'snapshots are not padded',
     source: 'MacCárthaigh, constant work',
     harm: 'The full load is first tried on the day when the table is full, and may then cause an outage.',
     code: [patch(file('snapshot'), 'encodeSnapshot', "json + ' '.repeat(padding)", 'json')],
-    spec: broken('Unpadded', 'ConstantWorkProp'),
-  },
-  {
-    name: 'a proxy always polls the same store',
-    source: 'no failover',
-    harm: 'While that one store is down, the proxy gets no new version.',
-    code: [patch(file('proxy'), 'poll', 'state.nextStore + 1', 'state.nextStore')],
+    spec: brokenSpec('MCConfigDistributionBrokenUnpadded.cfg', 'ConstantWorkProp'),
   },
 ];

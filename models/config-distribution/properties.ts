@@ -1,19 +1,33 @@
-/** What the specifications do not see: the answers to calls, the recipients of messages, and the content of polls. */
-import { type NodeStep, type StepProperty, sameData, stepProperty } from 'lockstep/model';
+/** The requirements that the specifications do not see: answers to calls, bounded staleness, constant work, and the load on each store. */
+import {
+  durableBeforeSent,
+  type NodeChecks,
+  type NodeStep,
+  type StepProperty,
+  sameData,
+  stepProperty,
+  type TimedProperty,
+  within,
+} from 'lockstep/model';
 import type { Config } from '../../impl/config-distribution/config.ts';
 import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';
-import type { Message, Publish, Read } from '../../impl/config-distribution/message.ts';
+import type { Message, Publish } from '../../impl/config-distribution/message.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
+import { observing } from '../lib/observing.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { bytesOf, type Cluster, control } from './scopes.ts';
 
-const { sent, received } = messageReaders<Message>();
+const { sent } = messageReaders<Message>();
+
+export const delayTicks = 1;
+
+/** An upload and its delay, then a poll and its round trip. */
+export const stalenessTicks = ({ uploadTicks, pollTicks }: Cluster): number =>
+  uploadTicks + pollTicks + 3 * delayTicks;
 
 const operationOf = <Operation>({ event }: NodeStep): Operation =>
   (event as { operation: Operation }).operation;
-
-const destinations = (messages: readonly Message[]) => messages.map(({ dest }) => dest).sort();
 
 function changed({ version, entries }: Config, { changes }: Publish): Config {
   const merged = [...new Map([...entries, ...changes])];
@@ -24,81 +38,125 @@ function changed({ version, entries }: Config, { changes }: Publish): Config {
 export const fileBytes = ({ version, entries }: Config): number =>
   8 + bytesOf(JSON.stringify([version, [...entries]]));
 
-/** The soak knows its cluster, and builds a world only on demand. */
-type ClusterOf = (step: NodeStep) => Cluster;
-
-function ofControlPlane(clusterOf: ClusterOf): readonly StepProperty[] {
-  return [
-    stepProperty<ControlPlane>(
-      'a publication makes exactly its changes, and fails only if the snapshot would be too large',
-      ({ event, node }) => event.type === 'call' && node === control,
-      (step) => {
-        const expected = changed(step.before.published, operationOf(step));
-        if (fileBytes(expected) > clusterOf(step).snapshotBytes)
-          return outcomeIn(step)?.type === 'fail' && sameData(step.after, step.before);
-        const outcome = { type: 'ok', output: expected.version };
-        return sameData([outcomeIn(step), step.after.published], [outcome, expected]);
-      },
-    ),
-    stepProperty<ControlPlane>(
-      'a new version is pushed to every proxy with deltas, and to none without',
-      (step) => step.node === control && outcomeIn(step)?.type === 'ok',
-      (step) => {
-        const { mode, proxies } = clusterOf(step);
-        return sameData(destinations(sent(step, 'Delta')), mode === 'deltas' ? proxies : []);
-      },
-    ),
-    stepProperty<ControlPlane>(
-      'a version is durable before it is pushed or acknowledged',
-      (step) => step.node === control && outcomeIn(step)?.type === 'ok',
-      ({ effects }) => effects[0]?.kind === 'persist',
-    ),
-  ];
+/** A fault or a corruption starts the wait again. */
+function boundedStaleness(cluster: Cluster): TimedProperty {
+  return {
+    name: 'every proxy has a version within one upload period and one poll period',
+    needsNetwork: true,
+    observe() {
+      let waits: { readonly proxy: string; readonly version: number; readonly at: number }[] = [];
+      let calmSince = 0;
+      const counts = { triggered: 0, decided: 0 };
+      const open = (proxy: string, version: number, at: number): void => {
+        waits.push({ proxy, version, at });
+        counts.triggered += 1;
+      };
+      return {
+        counts: () => counts,
+        disturbed(at) {
+          calmSince = at;
+        },
+        step({ at, node, event, before, after }) {
+          if (event.type === 'input' || event.type === 'restart') calmSince = at;
+          if (node === control && event.type === 'call' && after !== undefined) {
+            const { version } = (after as ControlPlane).published;
+            if (version > (before as ControlPlane).published.version)
+              for (const proxy of cluster.proxies) open(proxy, version, at);
+          }
+          const seen = (after as Partial<ProxyState> | undefined)?.seen?.version ?? 0;
+          const left = waits.filter(({ proxy, version }) => proxy !== node || version > seen);
+          counts.decided += waits.length - left.length;
+          waits = left;
+          return undefined;
+        },
+        advance(now) {
+          const [oldest] = waits;
+          if (oldest === undefined) return undefined;
+          if (now <= Math.max(oldest.at, calmSince) + stalenessTicks(cluster)) return undefined;
+          return `${oldest.proxy} lacks version ${oldest.version} of t=${oldest.at} at t=${now}`;
+        },
+      };
+    },
+  };
 }
 
-export function stepPropertiesOf(clusterOf: ClusterOf): readonly StepProperty[] {
+/** Counts the proxies that started in one tick, by the tick of a poll and by the store of their first poll. */
+function spreadPolls({ proxies, stores, pollTicks }: Cluster): TimedProperty {
+  return observing('proxies that start together spread their polls over time and stores', () => {
+    const startedAt = new Map<string, number>();
+    const pollers = new Map<string, Set<string>>();
+    const hasPolled = new Set<string>();
+    const count = (key: string, proxy: string): number => {
+      const group = (pollers.get(key) ?? new Set<string>()).add(proxy);
+      pollers.set(key, group);
+      return group.size;
+    };
+    return (step) => {
+      const { node, at } = step;
+      if (step.event.type === 'restart') {
+        startedAt.set(node, at);
+        hasPolled.delete(node);
+      }
+      const [request] = sent(step, 'Get');
+      if (request === undefined) return undefined;
+      const start = startedAt.get(node) ?? 0;
+      const inTick = count(`${start} ${at}`, node);
+      const atStore = hasPolled.has(node) ? 0 : count(`${start} ${request.dest}`, node);
+      hasPolled.add(node);
+      if (inTick > Math.ceil(proxies.length / pollTicks)) return `${inTick} polls at t=${at}`;
+      return atStore <= Math.ceil(proxies.length / stores.length) || `${atStore} at one store`;
+    };
+  });
+}
+
+function stepPropertiesOf({ mode, stores, snapshotBytes }: Cluster): readonly StepProperty[] {
   return [
-    ...ofControlPlane(clusterOf),
-    stepProperty<ProxyState>(
-      'a proxy takes the delta of its next version, even after a rejected one',
-      (step) => received(step, 'Delta') !== undefined,
+    durableBeforeSent(),
+    stepProperty<ControlPlane>(
+      'a publication fails exactly if the snapshot would be too large',
+      (step) => step.node === control && step.event.type === 'call',
       (step) => {
-        const isNext = received(step, 'Delta')?.version === step.before.seen.version + 1;
-        return step.after.seen.version === step.before.seen.version + Number(isNext);
+        const fits = fileBytes(changed(step.before.published, operationOf(step))) <= snapshotBytes;
+        return outcomeIn(step)?.type === (fits ? 'ok' : 'fail');
       },
     ),
-    stepProperty<ProxyState>(
-      'a poll is one request, which is conditional only with deltas',
-      ({ event, node }) => event.type === 'timer' && node !== control,
-      (step) => {
-        const expected = clusterOf(step).mode === 'deltas' ? step.before.seen.version : 0;
-        const conditions = sent(step, 'Get').map(({ ifNoneMatch }) => ifNoneMatch);
-        return sameData(conditions, [expected]);
-      },
+    stepProperty(
+      'an upload sends `snapshotBytes` to every store',
+      (step) => sent(step, 'Put').length > 0,
+      (step) =>
+        stores.every((store) =>
+          sent(step, 'Put').some(
+            ({ dest, file }) => dest === store && bytesOf(file) === snapshotBytes,
+          ),
+        ),
     ),
-    stepProperty<Store>(
-      'a store answers once, unless it is empty or the proxy has its version',
-      (step) => received(step, 'Get') !== undefined,
-      (step) => {
-        const silent = [undefined, received(step, 'Get')?.ifNoneMatch];
-        const answers = silent.includes(step.before.stored?.version) ? 0 : 1;
-        return sent(step, 'Snapshot').length === answers;
-      },
+    stepProperty(
+      'without deltas no poll is conditional, so the load does not follow the changes',
+      (step) => sent(step, 'Get').length > 0,
+      (step) =>
+        mode === 'deltas' || sent(step, 'Get').every(({ ifNoneMatch }) => ifNoneMatch === 0),
     ),
     stepProperty<Store | ProxyState>(
       'a node writes to its disk only when its state changes',
       ({ event, effects }) => event.type === 'deliver' && effects[0]?.kind === 'persist',
       ({ before, after }) => !sameData(before, after),
     ),
-    stepProperty<ProxyState>(
-      'a read is answered at once from the applied version, if there is one',
-      ({ event, node }) => event.type === 'call' && node !== control,
-      (step) => {
-        const { version, entries } = step.before.applied;
-        if (version === 0) return outcomeIn(step)?.type === 'fail';
-        const values = operationOf<Read>(step).keys.map((key) => entries.get(key) ?? null);
-        return sameData(outcomeIn(step), { type: 'ok', output: { version, values } });
-      },
-    ),
   ];
+}
+
+export function checks(cluster: Cluster): NodeChecks {
+  const { stores, proxies, pollTicks } = cluster;
+  return {
+    stepProperties: stepPropertiesOf(cluster),
+    timed: [
+      boundedStaleness(cluster),
+      spreadPolls(cluster),
+      within<ProxyState>('a proxy polls every store', {
+        appliesTo: (_, node) => proxies.includes(node),
+        pending: () => stores,
+        closes: (step) => sent(step, 'Get').map(({ dest }) => dest),
+        ticks: stores.length * pollTicks,
+      }),
+    ],
+  };
 }

@@ -7,4 +7,19 @@ export const recorded = {
     "MCConfigDistributionLiveness.cfg": [995, 4611, 15],
     "MCSchedule.cfg": [2058, 10612, 15],
   },
+  costs: {
+    "messagesPerOperation": 2.4,
+    "messagesPerOperationWithFault": 2.49,
+    "bytesPerOperation": 235,
+    "bytesPerOperationWithFault": 246,
+  },
+  mutants: {
+    "a restarted proxy has no last known good configuration": 6,
+    "a configuration is loaded before its limits are checked": 12,
+    "a delta is applied after a gap": 44,
+    "an older snapshot is accepted after a failover": 42,
+    "the checksum is not verified": 2,
+    "polls have no jitter after a restart": 6,
+    "snapshots are not padded": 1,
+  },
 };

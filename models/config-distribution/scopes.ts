@@ -1,5 +1,13 @@
 /** The clusters in which the protocol is checked, and the corruption of a stored file, which the model adds as an input. */
-import { type Event, input, nodeNames, type Protocol, type World } from 'lockstep/model';
+import {
+  type Event,
+  input,
+  nodeNames,
+  type Protocol,
+  setupOf,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import { configDistribution } from '../../impl/config-distribution/config-distribution.ts';
 import type { DistributionSettings } from '../../impl/config-distribution/options.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
@@ -48,8 +56,6 @@ const validCorruption = validator(
   'input',
 );
 
-const known = new WeakMap<Protocol, Cluster>();
-
 /** The protocol, with stores whose file can be corrupted. */
 export function protocolFor(cluster: Cluster): Protocol {
   const plain = configDistribution(cluster);
@@ -68,13 +74,10 @@ export function protocolFor(cluster: Cluster): Protocol {
     validateInput: (given, node) =>
       isStore(node) ? validCorruption(given) : plain.validateInput?.(given, node),
   };
-  known.set(protocol, cluster);
-  return protocol;
+  return withSetup(protocol, cluster);
 }
 
-export function clusterOf({ protocol }: World): Cluster {
-  return known.get(protocol) ?? replayed;
-}
+export const clusterOf = setupOf<Cluster>;
 
 /** Undefined while the node is down. */
 export function stateOf<State>({ nodes }: World, node: string): State | undefined {

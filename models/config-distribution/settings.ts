@@ -2,7 +2,6 @@
 import { defineSettings, type FastCheck, nodeNames, similarNames } from 'lockstep/model';
 import { effectiveConfigs } from './condition.ts';
 import { type Cluster, control, protocolFor } from './scopes.ts';
-import { timedOf } from './timed.ts';
 
 export const drawCluster = (fc: FastCheck) =>
   fc
@@ -44,7 +43,6 @@ export const settings = defineSettings({
   scope: (cluster) => ({
     protocol: protocolFor(cluster),
     condition: effectiveConfigs(cluster),
-    timed: timedOf(cluster),
     survives: survivesOf(cluster),
     constants: {
       Store: new Set(cluster.stores),

@@ -3,10 +3,9 @@ import { defineSoak, reboot, type SoakView } from 'lockstep/model';
 import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import { effectiveConfigs } from './condition.ts';
-import { stepPropertiesOf } from './properties.ts';
+import { stalenessTicks } from './properties.ts';
 import { type Cluster, control, corrupt, protocolFor } from './scopes.ts';
 import { drawCluster } from './settings.ts';
-import { stalenessTicks, timedOf } from './timed.ts';
 import { changesAfter, lagging } from './workload.ts';
 
 const thinkTicks = 8;
@@ -18,24 +17,12 @@ const backgroundRate = ({ stores, proxies, uploadTicks, pollTicks }: Cluster): n
 /** A measured interval may hold one more round. */
 const rateMax = (cluster: Cluster): number => 1.2 * backgroundRate(cluster);
 
-/** Each proxy answers at least one read in `thinkTicks`. A publication is one operation, and may be pushed to every proxy. */
-function messagesPerOperation(cluster: Cluster): number {
-  const pushed = cluster.mode === 'deltas' ? 1 : 0;
-  return (rateMax(cluster) * thinkTicks) / cluster.proxies.length + pushed;
-}
-
-const headerBytes = 100;
-const bytesPerOperation = (cluster: Cluster): number =>
-  messagesPerOperation(cluster) * (cluster.snapshotBytes + headerBytes);
-
 const infrastructure = ({ setting }: SoakView<Cluster>) => [control, ...setting.stores];
 
 export const soak = defineSoak({
   draw: drawCluster,
   cluster: protocolFor,
   servers: ({ stores }) => [control, ...stores],
-  timed: timedOf,
-  stepProperties: (cluster) => stepPropertiesOf(() => cluster),
   condition: effectiveConfigs,
   thinkTicks: [2, thinkTicks],
   load({ client, setting, state, random, sequence }) {
@@ -76,10 +63,6 @@ export const soak = defineSoak({
     starvationTicks: thinkTicks + 1,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesPerOperation,
-    bytesPerOperation,
-    bytesPerOperationWithFault: bytesPerOperation,
     messagesPerTickAtRest: rateMax,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

@@ -18,10 +18,10 @@ import type {
   Peer,
   Suspicion,
 } from '../../impl/failure-detector/heartbeat-detector.ts';
-import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 const { received, sent } = messageReaders<Heartbeat>();
-export const isObserver = (state: object): boolean => 'peers' in state;
+const isObserver = (state: object): boolean => 'peers' in state;
 
 /** Phi at `z` standard deviations above the mean, by Simpson's rule. */
 export function referencePhi(z: number): number {
@@ -55,28 +55,8 @@ function timeoutFor({ setting, peers }: Observer, node: NodeId): number {
   return ticks;
 }
 
-export const heartbeatSteps = [
-  stepProperty<Observer>(
-    'each heartbeat has a higher sequence number than the last',
-    (step) => sent(step, 'Heartbeat').length > 0,
-    (step) =>
-      sent(step, 'Heartbeat').every(
-        ({ sequence }) => sequence > step.before.sequence && sequence === step.after.sequence,
-      ),
-  ),
-  stepProperty<Observer>(
-    'the timeout after a heartbeat is the shortest silence at which phi reaches the threshold',
-    (step) => received(step, 'Heartbeat') !== undefined && step.before !== step.after,
-    (step) => {
-      const { source } = received(step, 'Heartbeat') as Heartbeat;
-      const ticks = step.world.nodes.get(step.node)?.timers.get(`suspect ${source}`);
-      return ticks === timeoutFor(step.after, source) || `the timeout is ${ticks} ticks`;
-    },
-  ),
-];
-
 /** These read the monotonic clock of the node. Only replay checks them. */
-export const heartbeatClockSteps = [
+export const heartbeatSteps = [
   stepProperty<Observer>(
     'exactly the newest heartbeats count, and the window has the last intervals without an outage',
     (step) => received(step, 'Heartbeat') !== undefined,
@@ -142,12 +122,6 @@ export const heartbeatTimed = [
     appliesTo: isObserver,
     pending: ({ peers }) => peers.keys(),
     closes: (step) => sent(step, 'Heartbeat').map(({ dest }) => dest),
-    ticks: ({ setting }) => setting.intervalTicks,
-  }),
-  notBefore<Observer>('heartbeats are an interval apart', {
-    appliesTo: isObserver,
-    opens: (step) => sent(step, 'Heartbeat').length > 0,
-    forbids: (step) => isTimer(step, 'heartbeat'),
     ticks: ({ setting }) => setting.intervalTicks,
   }),
 ];

@@ -36,7 +36,7 @@ const processes = ['b', 'c'];
 const enough = 200;
 
 /** Of the two detectors, only this one reads the clock. A SWIM group stays in this module's initial state. */
-export const usesHeartbeats = ({ protocol }: World): boolean => protocol.readsClock === true;
+const usesHeartbeats = ({ protocol }: World): boolean => protocol.readsClock === true;
 
 function peerOf(world: World, node: NodeId): Peer | undefined {
   if (!usesHeartbeats(world)) return undefined;

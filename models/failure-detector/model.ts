@@ -1,12 +1,14 @@
 /** The model of the failure detectors: configurations with TLC's results, mappings, scopes and the required evidence. */
 import { defineModel, nodeNames } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { detectorGuarantees } from './condition.ts';
+import { heartbeatSteps, heartbeatTimed } from './heartbeat-checks.ts';
 import { heartbeatMapping } from './heartbeat-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timed } from './properties.ts';
+import { invariants, swimSteps, swimTimed } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { probingIndirectly, returning, watching } from './scopes.ts';
@@ -51,6 +53,12 @@ export const model = defineModel({
       file: 'MCSwimDebugDeadRejoins.cfg',
       expect: { violation: 'DebugDeadRejoins', states: 5 },
     },
+    ...brokenConfigs({
+      'MCRefutationWindowBrokenShort.cfg': 'NoFalseDeadInv',
+      'MCRefutationWindowBrokenWallClock.cfg': 'NoFalseDeadInv',
+      'MCSwimBrokenForeignIncarnation.cfg': 'IncarnationOwnerInv',
+      'MCSwimBrokenVolatileIncarnation.cfg': 'RefinesMembership',
+    }),
   ],
   mapping,
   mappings: [{ mapping: heartbeatMapping, config: 'MCHeartbeatDetectorReplay.cfg' }],
@@ -140,8 +148,8 @@ export const model = defineModel({
     },
   },
   invariants,
-  stepProperties,
-  timed,
+  stepProperties: [...swimSteps, ...heartbeatSteps],
+  timed: [...swimTimed, ...heartbeatTimed],
   soak,
   messageChecks: {},
   fairness: {},

@@ -11,4 +11,21 @@ export const recorded = {
     "MCRefutationWindow.cfg": [1206, 2634, 19],
     "MCRefutationWindowNoPause.cfg": [207, 401, 12],
   },
+  costs: {
+    "messagesPerOperation": 4.35,
+    "messagesPerOperationWithFault": 4.11,
+    "bytesPerOperation": 252,
+    "bytesPerOperationWithFault": 389,
+    "messagesPerTickInOutage": 1.2,
+  },
+  mutants: {
+    "the heartbeat detector does not learn from false positives": 59,
+    "heartbeats are timed by the wall clock": 62,
+    "there is no suspicion: a node that does not answer is dead": 1,
+    "an observer never doubts itself": 1,
+    "a stale 'alive' revives a dead node": 1,
+    "a refutation does not raise the incarnation": 1,
+    "no node calls the dead, and a group that was cut in two stays so": 61,
+    "a suspect is not notified of the suspicion": 1,
+  },
 };

@@ -1,9 +1,8 @@
 /** The clusters of the model. Cell `a` has the store `a` and the workers `a1`, `a2` and so on. The first tenant may be poison. */
-import { nodeNames, type Protocol, type World } from 'lockstep/model';
+import { nodeNames, type Protocol, setupOf, withSetup } from 'lockstep/model';
 import { faultIsolation } from '../../impl/fault-isolation/fault-isolation.ts';
 import type { Message } from '../../impl/fault-isolation/message.ts';
 import type { Limits } from '../../impl/fault-isolation/options.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
 import { messageReaders } from '../lib/step-io.ts';
 
 export interface Cluster extends Limits {
@@ -16,18 +15,11 @@ export interface Cluster extends Limits {
   readonly keys: readonly string[];
 }
 
-export const documented: Limits = {
+export const fixed: Cluster = {
   shardSize: 2,
   overlapMax: 1,
-  capacity: 100,
-  batchMax: 8,
-  attemptsMax: 12,
   retryTicks: 10,
   resendTicks: 15,
-};
-
-export const fixed: Cluster = {
-  ...documented,
   cellCount: 2,
   poolSize: 3,
   spareCount: 1,
@@ -64,24 +56,15 @@ export function crashableIn(cluster: Cluster): readonly string[] {
 
 export const { sent, received } = messageReaders<Message>();
 
-export function protocolFor(cluster: Cluster): Protocol & { readonly cluster: Cluster } {
+export function protocolFor(cluster: Cluster): Protocol {
   const { cellCount, poolSize, spareCount, routerCount, clients, tenants, keys, ...limits } =
     cluster;
   const cells = cellsOf(cluster).map((store) => {
     const nodes = workersOf(cluster, store);
     return { store, workers: nodes.slice(0, poolSize), spares: nodes.slice(poolSize) };
   });
-  return {
-    ...faultIsolation({
-      ...withoutDefaults(limits, documented),
-      clients,
-      controller: 'controller',
-      routers: routersOf(cluster),
-      cells,
-    }),
-    cluster,
-  };
+  const nodes = { clients, controller: 'controller', routers: routersOf(cluster), cells };
+  return withSetup(faultIsolation({ ...limits, ...nodes }), cluster);
 }
 
-export const clusterOf = ({ protocol }: World): Cluster =>
-  (protocol as { cluster?: Cluster }).cluster ?? fixed;
+export const clusterOf = setupOf<Cluster>;

@@ -1,11 +1,12 @@
 /** Fault isolation: what is checked, the expected results, and the evidence that a run must give. */
 import { defineModel, usualFaults, type World } from 'lockstep/model';
 import type { Controller } from '../../impl/fault-isolation/controller.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { cellsMapping } from './cells-mapping.ts';
-import { type Cluster, crashableIn, documented, fixed, protocolFor } from './cluster.ts';
+import { type Cluster, crashableIn, fixed, protocolFor } from './cluster.ts';
 import { lesson } from './lesson.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timedFor } from './properties.ts';
+import { checks, invariants } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { furtherScopes, migrationScope } from './refinement.ts';
 import { scenarios } from './scenarios.ts';
@@ -16,7 +17,7 @@ import { tenantStores } from './tenant-stores.ts';
 import { contentOf } from './views.ts';
 import { anything, calls, place, settled } from './workload.ts';
 
-const real: Cluster = { ...fixed, ...documented, spareCount: 0 };
+const real: Cluster = { ...fixed, capacity: 100, batchMax: 8, attemptsMax: 12, spareCount: 0 };
 
 /** In a real cluster each tenant is onboarded, and the second one migrates after every 50 calls. */
 function operator({ nodes, history }: World) {
@@ -29,6 +30,8 @@ function operator({ nodes, history }: World) {
     .filter((tenant) => isDue(tenant) && !directory.moves.has(tenant))
     .map((tenant) => place(tenant));
 }
+
+const forOneCell = 'the command is for one cell of the migration, and no other can carry it out';
 
 export const model = defineModel({
   name: 'fault-isolation',
@@ -47,6 +50,12 @@ export const model = defineModel({
     'MCShuffleShardingLiveness.cfg',
     'MCShuffleShardingChurn.cfg',
     { file: 'MCShuffleShardingDebugTwoPoisons.cfg', expect: { violation: 'DebugNoOutage' } },
+    ...brokenConfigs({
+      'MCShuffleShardingBrokenDuplicates.cfg': 'ShardSizeInv',
+      'MCShuffleShardingBrokenRedraw.cfg': 'StableShardsProp',
+      'MCCellsBrokenEarlyActivation.cfg': 'TenantDataFollowsInv',
+      'MCCellsBrokenCapacity.cfg': 'CapacityInv',
+    }),
   ],
   mapping: cellsMapping,
   mappings: ['a', 'b'].map((cell) => ({
@@ -54,10 +63,9 @@ export const model = defineModel({
     config: 'MCShuffleShardingReplay.cfg',
   })),
   invariants,
-  stepProperties,
-  timed: timedFor(fixed),
+  checks,
   soak,
-  messageChecks: {},
+  messageChecks: { waivedRetries: { Import: forOneCell, Drop: forOneCell } },
   fairness: { retransmits: true },
   replay: {
     config: 'MCCellsReplay.cfg',

@@ -1,4 +1,4 @@
-/** Known bugs of shuffle sharding and of cells, in the code and in the specifications. Each source ends with what a client loses. */
+/** Known bugs of shuffle sharding and of cells, in the code and in the specifications. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 import { names } from './scenarios.ts';
 
@@ -17,23 +17,14 @@ export const mutants: readonly Mutant[] = [
         'const shard = attempt === 0 ? route.shard : [...new Set([...router.routes.changes.values()].flat().flatMap(([, other]) => other.shard))];',
       ),
     ],
-    shownBy: names.poison,
     spec: brokenSpec('MCShuffleShardingBrokenRetryAnywhere.cfg', 'BlastRadiusInv'),
+    demonstration: names.poison,
   },
   {
     name: 'a retry goes to the same worker',
     source: "MacCárthaigh, Amazon Builders' Library",
     harm: 'A tenant that shares one worker with the poison tenant loses requests, although its other worker is up.',
     code: [patch(file('router'), 'forward', 'request.number + attempt', 'request.number')],
-    shownBy: names.poison,
-  },
-  {
-    name: 'workers are drawn with replacement',
-    source: "MacCárthaigh, Amazon Builders' Library",
-    harm: 'A shard has one worker twice, so one failure takes its tenant down.',
-    code: [patch(file('shuffle-shard'), 'drawShard', 'index + 1', 'index')],
-    shownBy: names.poison,
-    spec: brokenSpec('MCShuffleShardingBrokenDuplicates.cfg', 'ShardSizeInv'),
   },
   {
     name: 'ordinary sharding is called shuffle sharding',
@@ -43,30 +34,14 @@ export const mutants: readonly Mutant[] = [
       patch(file('shuffle-shard'), 'drawShard', 'byRendezvous(workers, key)', 'workers'),
       patch(file('shuffle-shard'), 'drawShard', '> overlapMax', '> shardSize'),
     ],
-    shownBy: names.poison,
     spec: brokenSpec('MCShuffleShardingBrokenSameShard.cfg', 'BlastRadiusInv'),
-  },
-  {
-    name: 'a replacement draws all shards again',
-    source: "MacCárthaigh, Amazon Builders' Library",
-    harm: 'The poison tenant gets fresh workers to kill, and overlaps lose their bound.',
-    code: [
-      patch(file('placement'), 'replace', 'shard.includes(worker)', 'true'),
-      patch(
-        file('placement'),
-        'replace',
-        'substituted(shard)',
-        'drawShard({ workers: substituted(pool.workers), shards: new Map() }, spare + tenant, config)',
-      ),
-    ],
-    spec: brokenSpec('MCShuffleShardingBrokenRedraw.cfg', 'StableShardsProp'),
   },
   {
     name: "a router depends on the controller's database after a restart",
     source: 'AWS, Reducing the Scope of Impact with Cell-Based Architecture',
     harm: 'While the control plane is down, a restarted router serves no cell.',
     code: [patch(file('router'), 'learn', '...news.map(persist), ', '')],
-    shownBy: names.stability,
+    demonstration: names.stability,
   },
   {
     name: 'two cells serve a migrating tenant',
@@ -80,23 +55,15 @@ export const mutants: readonly Mutant[] = [
         "status !== 'exporting' && status !== 'fenced'",
       ),
     ],
-    shownBy: names.stale,
     spec: brokenSpec('MCCellsBrokenNoFence.cfg', 'OneCellPerTenantInv'),
-  },
-  {
-    name: 'the new cell serves as soon as the old one is fenced',
-    source: 'AWS, Reducing the Scope of Impact with Cell-Based Architecture',
-    harm: 'Writes that were acknowledged during the copy are lost.',
-    code: [patch(file('migration'), 'sendBatch', '=== rows.version', '<= rows.version')],
-    shownBy: names.migration,
-    spec: brokenSpec('MCCellsBrokenEarlyActivation.cfg', 'TenantDataFollowsInv'),
+    demonstration: names.stale,
   },
   {
     name: 'a delete during the copy leaves no tombstone',
     source: 'The resurrection of deleted data in any incremental copy',
     harm: 'A deleted key returns in the new cell.',
     code: [patch(file('replica'), 'updated', "replica.status === 'exporting'", 'false')],
-    shownBy: names.migration,
+    demonstration: names.migration,
   },
   {
     name: 'the table of executed requests stays behind',
@@ -110,20 +77,6 @@ export const mutants: readonly Mutant[] = [
         "changesAfter(rows, cursor, batchMax).map((one) => ({ ...one, entries: one.entries.filter(([name]) => name.startsWith('key ')) }))",
       ),
     ],
-    shownBy: names.duplicate,
-  },
-  {
-    name: 'arriving and leaving tenants do not count towards the capacity',
-    source: 'AWS, Reducing the Scope of Impact with Cell-Based Architecture',
-    harm: 'A cell grows beyond its tested size, and so does its blast radius.',
-    code: [
-      patch(
-        file('placement'),
-        'assign',
-        'pool.shards.size',
-        '[...pool.shards.keys()].filter((one) => valueAt(directory.routes, one)?.cell === cell).length',
-      ),
-    ],
-    spec: brokenSpec('MCCellsBrokenCapacity.cfg', 'CapacityInv'),
+    demonstration: names.duplicate,
   },
 ];

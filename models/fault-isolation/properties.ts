@@ -1,122 +1,126 @@
-/** All invariants, step properties and timed properties of a cluster. */
+/** The requirements that the specifications leave out: the boundary of a cell, duplicates, the content of a copy, and limits. */
 import {
+  durableBeforeSent,
+  type NodeChecks,
   type NodeInvariant,
+  type NodeStep,
   nodeInvariant,
-  notBefore,
   type StepProperty,
   sameData,
   stepProperty,
-  type TimedProperty,
+  timerBounds,
   within,
 } from 'lockstep/model';
-import type { Feed } from '../../impl/fault-isolation/change-feed.ts';
+import type { Client } from '../../impl/fault-isolation/client.ts';
 import type { Controller } from '../../impl/fault-isolation/controller.ts';
-import type { Store } from '../../impl/fault-isolation/replica.ts';
-import type { Router } from '../../impl/fault-isolation/router.ts';
-import { retriesEvery } from '../lib/retry-interval.ts';
-import { isTimer } from '../lib/step-io.ts';
-import { type Cluster, fixed, isRouter, isStore } from './cluster.ts';
-import {
-  isBusy,
-  migrationProperties,
-  placementProperties,
-  sendingProperties,
-} from './control-properties.ts';
-import { clientProperties, pathProperties } from './request-properties.ts';
-import { contentOf } from './views.ts';
-
-function isMinimal({ version, versions, changes }: Feed<unknown>): boolean {
-  const names = [...changes].flatMap(([at, entries]) =>
-    entries.map(([name]) => [name, at] as const),
-  );
-  return (
-    names.length === versions.size &&
-    names.every(([name, at]) => versions.get(name) === at && at <= version) &&
-    [...changes.values()].every(({ length }) => length > 0)
-  );
-}
+import type { MessageOf } from '../../impl/fault-isolation/message.ts';
+import type { Replica, Store } from '../../impl/fault-isolation/replica.ts';
+import { isTimer, outcomeIn } from '../lib/step-io.ts';
+import { type Cluster, cellOf, isStore, received, routersOf, sent } from './cluster.ts';
+import { contentOf, replicasIn } from './views.ts';
 
 export const invariants: readonly NodeInvariant[] = [
-  nodeInvariant<Router>(
-    'a route table has each tenant once',
-    (_, node) => isRouter(node),
-    ({ routes }) => isMinimal(routes),
-  ),
   nodeInvariant<Store>(
-    'a store has each row once, tombstones only during an export, and no rows of a tenant that has left',
+    'a store has tombstones only during an export',
     (_, node) => isStore(node),
     ({ replicas }) =>
-      [...replicas.values()].every(({ status, rows }) => {
-        const rowsMax = ['exporting', 'fenced'].includes(status) ? Infinity : contentOf(rows).size;
-        return isMinimal(rows) && rows.versions.size <= (status === 'absent' ? 0 : rowsMax);
-      }),
+      [...replicas.values()].every(
+        ({ status, rows }) =>
+          ['exporting', 'fenced'].includes(status) || rows.versions.size === contentOf(rows).size,
+      ),
   ),
 ];
 
-/** Its cost grows with the records, so the soak leaves it out. */
-const restartable = stepProperty<Controller | Router | Store>(
-  'a node would restart from its compacted records with the state that it has',
-  (step) =>
-    (step.node === 'controller' || isRouter(step.node) || isStore(step.node)) &&
-    step.before !== step.after,
-  ({ world, node, after }) => {
-    const { start, compacted } = world.protocol.program(node);
-    const { state } = start(
-      node,
-      compacted?.(node, world.nodes.get(node)?.records ?? []) ?? [],
-      new Map(),
-    );
-    return sameData({ ...state, learned: null }, { ...after, learned: null });
-  },
-);
-
-export function soakPropertiesFor(cluster: Cluster): readonly StepProperty[] {
-  return [
-    ...clientProperties(cluster),
-    ...pathProperties,
-    ...placementProperties(cluster),
-    ...sendingProperties(cluster),
-    ...migrationProperties,
-  ];
+/** Whether the node would write a record, if it got this message after the step. */
+function wouldWrite({ world, node, after }: NodeStep, message: unknown): boolean {
+  const step = world.protocol.program(node).receive(after, message);
+  return step?.effects.some(({ kind }) => kind === 'persist') ?? false;
 }
 
-export const propertiesFor = (cluster: Cluster): readonly StepProperty[] => [
-  ...soakPropertiesFor(cluster),
-  restartable,
+const isActive = ({ replicas }: Store, tenant: string): boolean =>
+  replicas.get(tenant)?.status === 'active';
+
+const ofCells: readonly StepProperty[] = [
+  durableBeforeSent(),
+  stepProperty(
+    'a request causes no call to another cell, and no poison pill reaches a store',
+    (step) => sent(step, 'Execute').length > 0,
+    (step) =>
+      sent(step, 'Execute').every(
+        ({ dest, request }) => dest === cellOf(step.node) && !request.operation.isPoison,
+      ),
+  ),
+  stepProperty<Store>(
+    'a store answers only while it serves the tenant, and then executes neither a duplicate nor an older write',
+    (step) => received(step, 'Execute') !== undefined && sent(step, 'Reply').length > 0,
+    (step) => {
+      const message = received(step, 'Execute') as MessageOf<'Execute'>;
+      const { request } = message;
+      const { status = 'absent' } = step.before.replicas.get(request.operation.tenant) ?? {};
+      const older = { ...message, request: { ...request, number: request.number - 1 } };
+      return (
+        ['active', 'exporting'].includes(status) &&
+        !wouldWrite(step, message) &&
+        !wouldWrite(step, older)
+      );
+    },
+  ),
+  stepProperty(
+    'a message of an earlier migration changes nothing',
+    ({ event, before, after }) =>
+      event.type === 'deliver' && 'epoch' in event.message && before !== after,
+    (step) => {
+      const { message } = step.event as { message?: MessageOf<'Pull'> };
+      // A tenant returns to a cell after two epochs at the earliest.
+      const earlier = { ...message, epoch: (message?.epoch ?? 0) - 2 };
+      const states = received(step, 'Import') ? [step.after] : [step.before, step.after];
+      return earlier.epoch < 1 || !states.some((after) => wouldWrite({ ...step, after }, earlier));
+    },
+  ),
+  stepProperty<Store>(
+    'the new cell begins to serve with exactly the rows of the old one',
+    (step) => received(step, 'Batch') !== undefined,
+    (step) => {
+      const { tenant, source } = received(step, 'Batch') as MessageOf<'Batch'>;
+      if (isActive(step.before, tenant) || !isActive(step.after, tenant)) return true;
+      const rowsIn = (cell: string) =>
+        contentOf((replicasIn(step.world, cell).get(tenant) as Replica).rows);
+      return sameData(rowsIn(step.node), rowsIn(source));
+    },
+  ),
 ];
 
-/** For the fixed scope. The scopes of refinement have other sizes, and lose messages on purpose. */
-export const stepProperties: readonly StepProperty[] = propertiesFor(fixed).map((property) => ({
-  ...property,
-  appliesTo: (step) => !('isReduced' in step.world.protocol) && property.appliesTo(step),
-}));
+const isBusy = ({ directory, learned }: Controller, cluster: Cluster): boolean =>
+  directory.moves.size > 0 ||
+  routersOf(cluster).some((router) => (learned.get(router) ?? 0) < directory.routes.version);
 
-export function timedFor(cluster: Cluster): readonly TimedProperty[] {
-  const { retryTicks, resendTicks, clients } = cluster;
-  const appliesTo = (_: unknown, node: string): boolean => node === 'controller';
-  const isWaiting = (state: Controller | undefined): boolean =>
-    state !== undefined && isBusy(state, cluster);
-  return [
-    // One name for all settings.
-    ...retriesEvery(retryTicks, (node) => clients.includes(node)).map((property) => ({
-      ...property,
-      name: property.name.replace(/\d+ ticks/, '`retryTicks`'),
-    })),
-    within<Controller>(
-      'the controller repeats what is unacknowledged within `resendTicks`, whatever else it does',
-      {
-        appliesTo,
-        pending: isWaiting,
-        closes: (step) => isTimer(step, 'resend'),
-        ticks: resendTicks,
+export const checks = (cluster: Cluster): NodeChecks => ({
+  stepProperties: [
+    ...ofCells,
+    timerBounds({ retry: cluster.retryTicks }),
+    stepProperty<Client>(
+      'a client gives up after `attemptsMax` attempts, and the outcome of a write is then unknown',
+      (step) => isTimer(step, 'retry'),
+      (step) => {
+        const { retries, open } = step.before;
+        const outcome = outcomeIn(step);
+        if (retries + 1 < cluster.attemptsMax) return outcome === undefined;
+        return outcome?.type === 'info' || (outcome?.type === 'fail' && open?.type === 'get');
       },
     ),
-    notBefore<Controller>('the controller repeats nothing before `resendTicks`', {
-      appliesTo,
-      opens: (step) =>
-        isWaiting(step.after) && (isTimer(step, 'resend') || !isWaiting(step.before)),
-      forbids: (step) => isTimer(step, 'resend'),
-      ticks: resendTicks,
+    stepProperty(
+      'a batch has at most `batchMax` changes',
+      (step) => sent(step, 'Routes', 'Batch').length > 0,
+      (step) =>
+        sent(step, 'Routes', 'Batch').every(({ changes }) => changes.length <= cluster.batchMax),
+    ),
+  ],
+  timed: [
+    within<Controller>('the controller repeats what is unacknowledged within `resendTicks`', {
+      appliesTo: (_, node) => node === 'controller',
+      pending: (state) => isBusy(state, cluster),
+      closes: (step) => isTimer(step, 'resend'),
+      ticks: cluster.resendTicks,
     }),
-  ];
-}
+  ],
+});

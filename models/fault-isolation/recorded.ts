@@ -7,4 +7,20 @@ export const recorded = {
     "MCShuffleShardingLiveness.cfg": [535, 4029, 12],
     "MCShuffleShardingChurn.cfg": [893, 4534, 14],
   },
+  costs: {
+    "messagesPerOperation": 4.73,
+    "messagesPerOperationWithFault": 5.77,
+    "bytesPerOperation": 423,
+    "bytesPerOperationWithFault": 536,
+    "messagesPerTickInOutage": 0.81,
+  },
+  mutants: {
+    "a retry goes to any worker": 1,
+    "a retry goes to the same worker": "soak",
+    "ordinary sharding is called shuffle sharding": 1,
+    "a router depends on the controller's database after a restart": 1,
+    "two cells serve a migrating tenant": 1,
+    "a delete during the copy leaves no tombstone": "soak",
+    "the table of executed requests stays behind": 4,
+  },
 };

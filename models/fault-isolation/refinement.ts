@@ -71,13 +71,9 @@ function scope(config: string, cluster: Cluster, { lost, ignored = [] }: Reducti
         ignored.includes(message.type) ? undefined : own.receive(state, message, now),
     };
   };
-  const protocol: Protocol & { isReduced: true } = {
-    ...withStoppedClocks({ ...whole, program }),
-    isReduced: true,
-  };
   return {
     config,
-    protocol,
+    protocol: withStoppedClocks({ ...whole, program }),
     options: { network: 'set' } as const,
     faults: [],
     crashesMax: 0,

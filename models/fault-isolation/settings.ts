@@ -1,7 +1,6 @@
 /** The settings of random histories: the numbers of cells, workers and routers, the names, and every limit. */
 import { defineSettings, similarNames } from 'lockstep/model';
 import { cellsOf, crashableIn, fixed, protocolFor, routersOf } from './cluster.ts';
-import { propertiesFor, timedFor } from './properties.ts';
 
 const upTo = (count: number): ReadonlySet<number> =>
   new Set(Array.from({ length: count }, (_, index) => index + 1));
@@ -42,8 +41,6 @@ export const settings = defineSettings({
         ShardSize: cluster.shardSize,
         MaxOverlap: cluster.overlapMax,
       },
-      stepProperties: propertiesFor(cluster),
-      timed: timedFor(cluster),
     };
   },
 });

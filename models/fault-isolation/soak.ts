@@ -2,10 +2,17 @@
  * The soak. Each client is a tenant. Alice and Mallory share cell a, Bob is in cell b, and Carol migrates back and forth while
  * workers are replaced. The lasting faults must stay within their bulkheads.
  */
-import { crash, defineSoak, type Event, reboot, restart, type SoakView } from 'lockstep/model';
+import {
+  crash,
+  defineSoak,
+  type Event,
+  reboot,
+  restart,
+  type SoakView,
+  withSetup,
+} from 'lockstep/model';
 import { faultIsolation } from '../../impl/fault-isolation/fault-isolation.ts';
 import { type Cluster, fixed, protocolFor, workersOf } from './cluster.ts';
-import { soakPropertiesFor, timedFor } from './properties.ts';
 import { contentOf, directoryIn } from './views.ts';
 import { place, replace, unfinishedWork } from './workload.ts';
 
@@ -51,21 +58,6 @@ const starvationTicks = ({ retryTicks }: Setting): number =>
 const failoverTicks = (setting: Setting): number =>
   starvationTicks(setting) + (2 * setting.shardSize - 1) * setting.retryTicks;
 
-/** Four commands and replies, two passes over the rows, and the routes to two routers for the switch and for a replacement. */
-const changeMessages = 4 + 2 * 2 * (keys.length + 1) + 2 * 4;
-
-/** Four messages, and the share of a migration with the attempts that fall into its downtime. */
-const messagesPerOperation = ({ retryTicks }: Setting): number =>
-  4 +
-  ((changeMessages + (3 * downtimeTicks) / retryTicks) * operationTicks) /
-    (changeTicks * clients.length);
-
-/** Beside each success, the three messages of an attempt that fails, and one for the attempts of the recovery. */
-const messagesWithFault = (setting: Setting): number => messagesPerOperation(setting) + 4;
-
-/** The names of two nodes, a type, and a request or one change with its field names. */
-const messageBytes = 150;
-
 function operator({ world, now, isLoaded, random, state }: SoakView): readonly Event[] {
   if (!isLoaded || state('controller') === undefined) return [];
   const { routes, pools } = directoryIn(world);
@@ -88,8 +80,6 @@ export const soak = defineSoak({
       resendTicks: fc.constantFrom(11, 20),
     }),
   cluster: (setting) => protocolFor(clusterFor(setting)),
-  stepProperties: (setting) => soakPropertiesFor(clusterFor(setting)),
-  timed: (setting) => timedFor(clusterFor(setting)),
   thinkTicks: [1, 4],
   load({ client: tenant, faulty, random, sequence }) {
     if (faulty.includes('mallory') && tenant === 'mallory')
@@ -136,7 +126,7 @@ export const soak = defineSoak({
   recoversFrom: ['network outage'],
   runs: 8,
   ticks: phaseTicks,
-  stress: { build: faultIsolation },
+  stress: { build: (options, setting) => withSetup(faultIsolation(options), clusterFor(setting)) },
   bounds: {
     starvationTicks,
     failoverTicks,
@@ -144,16 +134,6 @@ export const soak = defineSoak({
     recoveryTicks: (setting) => 3 * setting.resendTicks + failoverTicks(setting),
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperation: (setting) => messageBytes * messagesPerOperation(setting),
-    bytesPerOperationWithFault: (setting) => messageBytes * messagesWithFault(setting),
-    // Each client retries. The controller repeats one command and the routes for two routers. A phase may hold one round more.
-    messagesPerTickInOutage: ({ retryTicks, resendTicks }) =>
-      clients.length / retryTicks +
-      3 / resendTicks +
-      3 / changeTicks +
-      (clients.length + 3) / phaseTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

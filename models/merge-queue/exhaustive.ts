@@ -20,7 +20,7 @@ import {
 } from '../../impl/merge-queue/message.ts';
 import { mainOf, queueOf, stacked } from './mapping.ts';
 import { greenness, type Patch, patches } from './project.ts';
-import { clusterOf, fixed, registered, type Setting } from './settings.ts';
+import { clusterOf, fixed, type Setting } from './settings.ts';
 
 type Name = Patch | 'approve' | 'revoke' | 'enqueue' | 'cancel' | 'close';
 type Script = (serial: number) => readonly (readonly [name: Name, pull: number])[];
@@ -112,7 +112,7 @@ function scope(
   };
   return {
     config,
-    protocol: registered(withInputs(clusterOf(setting)), setting),
+    protocol: withInputs(clusterOf(setting)),
     options: { link: () => ({ order: 'fifo', lossy: false, duplicating: false }) },
     workload,
     faults: [],

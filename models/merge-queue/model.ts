@@ -6,12 +6,11 @@ import { refine, refineAlso } from './exhaustive.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { stepProperties } from './properties.ts';
+import { checks, stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, fixed, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timedFor } from './timed.ts';
 import { settled, workload } from './workload.ts';
 
 export const model = defineModel({
@@ -36,7 +35,7 @@ export const model = defineModel({
   ],
   mapping,
   stepProperties,
-  timed: timedFor(fixed),
+  checks,
   soak,
   messageChecks: {},
   fairness: { retransmits: true },

@@ -6,4 +6,20 @@ export const recorded = {
     "MCMergeQueueFlaky.cfg": [325, 1072, 17],
     "MCMergeQueueLiveness.cfg": [559, 1327, 25],
   },
+  costs: {
+    "messagesPerOperation": 3.88,
+    "messagesPerOperationWithFault": 3.05,
+    "bytesPerOperation": 708,
+    "bytesPerOperationWithFault": 401,
+    "messagesPerTickInOutage": 0.74,
+  },
+  mutants: {
+    "a pull request is tested on the main from which it was branched": 1,
+    "a result is reused for another tree after a rebase": 25,
+    "a push is accepted although main has moved": 12,
+    "the approval of an older revision counts": 46,
+    "a build is rerun until it passes": 1,
+    "after a crash the queue does not recognize its own commit": 9,
+    "a duplicated result counts as another run": 1,
+  },
 };

@@ -1,12 +1,18 @@
 /** The clusters of random histories. Every option varies. */
-import { defineSettings, nodeNames, type Protocol, similarNames, type World } from 'lockstep/model';
+import {
+  defineSettings,
+  nodeNames,
+  type Protocol,
+  setupOf,
+  similarNames,
+  withSetup,
+} from 'lockstep/model';
 import { type Entry, restored, snapshotOf } from '../../impl/merge-queue/journal.ts';
 import { defaultLimits, mergeQueue } from '../../impl/merge-queue/merge-queue.ts';
 import { type Limits, queueNode } from '../../impl/merge-queue/message.ts';
 import { files, type Patch, patches } from './project.ts';
-import { timedFor } from './timed.ts';
 
-export const clients = ['alice', 'bob'];
+const clients = ['alice', 'bob'];
 
 export interface Setting extends Omit<Limits, 'timeoutsMax'> {
   readonly timeoutsMax?: number;
@@ -65,7 +71,8 @@ export function clusterOf(setting: Setting): Protocol {
     start: (self, records, ...rest) => own.start(self, [...first, ...records], ...rest),
     compacted: (self, records) => own.compacted?.(self, [...first, ...records]) ?? records,
   };
-  return { ...protocol, program: (node) => (node === queueNode ? queue : protocol.program(node)) };
+  const program = (node: string) => (node === queueNode ? queue : protocol.program(node));
+  return withSetup({ ...protocol, program }, setting);
 }
 
 export const settings = defineSettings({
@@ -99,7 +106,6 @@ export const settings = defineSettings({
       .map(({ pipeline, ...rest }): Setting => ({ ...pipeline, ...rest })),
   scope: (setting) => ({
     protocol: clusterOf(setting),
-    timed: timedFor(setting),
     survives: setting.runners > 1 ? [['ci1'], ['ci2']] : [],
     constants: {
       Depth: setting.depth,
@@ -112,14 +118,4 @@ export const settings = defineSettings({
   histories: 90,
 });
 
-const ofProtocol = new WeakMap<Protocol, Setting>();
-
-/** Lets `settingOf` find the setting of a scope that draws none. */
-export function registered(protocol: Protocol, setting: Setting): Protocol {
-  ofProtocol.set(protocol, setting);
-  return protocol;
-}
-
-export function settingOf(world: World): Setting {
-  return settings.of(world) ?? ofProtocol.get(world.protocol) ?? fixed;
-}
+export const settingOf = setupOf<Setting>;

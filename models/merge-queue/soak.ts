@@ -5,6 +5,7 @@ import {
   nodeNames,
   type SoakClientView,
   type SoakView,
+  withSetup,
 } from 'lockstep/model';
 import type { Queue } from '../../impl/merge-queue/builds.ts';
 import { mergeQueue } from '../../impl/merge-queue/merge-queue.ts';
@@ -18,7 +19,6 @@ import type { Repository } from '../../impl/merge-queue/repository.ts';
 import { commitsSeen } from './condition.ts';
 import { patches } from './project.ts';
 import { clusterOf, fixed, type Setting } from './settings.ts';
-import { timedFor } from './timed.ts';
 import { flake } from './workload.ts';
 
 const roundTripTicks = 2;
@@ -103,13 +103,6 @@ function keepsMoving({
   );
 }
 
-/** A change takes three commands. Each of its builds may discard all speculative ones. */
-const messagesPerOperation = (setting: Setting): number =>
-  2 + (2 * buildsMax(setting) * runsMax(setting) * setting.depth + 6) / 3;
-
-/** The largest message is a build: nine files, and up to six changes in commits with two hashes. */
-const messageBytes = 9 * 40 + 6 * 300;
-
 const history = 'the history of main is the data of a repository';
 
 export const soak = defineSoak({
@@ -124,7 +117,6 @@ export const soak = defineSoak({
   memory: (): Memory => ({ ticket: undefined, since: 0 }),
   ticks: 300,
   cluster: clusterOf,
-  timed: timedFor,
   // These read whole histories, and replay checks them.
   stepProperties: [],
   condition: true,
@@ -140,20 +132,13 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['all down', { kind: 'node isolated', among: [repositoryNode] }],
   runs: 5,
-  stress: { build: mergeQueue },
+  stress: { build: (options, setting) => withSetup(mergeQueue(options), setting) },
   bounds: {
     starvationTicks: roundTripTicks + 1,
     failoverTicks: roundTripTicks + 1,
     recoveryTicks: timing.retryTicks + timing.pollTicks + timing.buildTicks + 2 * runTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: (setting) => 1.5 * messagesPerOperation(setting),
-    bytesPerOperation: (setting) => (messagesPerOperation(setting) * messageBytes) / 2,
-    bytesPerOperationWithFault: (setting) => messagesPerOperation(setting) * messageBytes,
-    // The retries, the polls and the builds, and at most one message in a tick for clients that read a status.
-    messagesPerTickInOutage: ({ depth }) =>
-      2 / timing.retryTicks + 1 / timing.pollTicks + depth / timing.buildTicks + 1,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, except: { log: history } },

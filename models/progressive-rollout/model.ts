@@ -1,5 +1,6 @@
 /** Progressive rollout: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { canaryMapping } from './canary-mapping.ts';
 import { pageGuarantees, settled } from './condition.ts';
 import { flagMapping, withOneRequest } from './flag-mapping.ts';
@@ -7,13 +8,12 @@ import { healthMapping } from './health-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { stepProperties } from './properties.ts';
+import { checks, stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { fleet, protocolFor, replayed } from './scopes.ts';
 import { settings, survives } from './settings.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { anything, load, once, releaseAgain, showTo, turnOff } from './workload.ts';
 
 const oneHost = protocolFor({ ...replayed, clients: [], waves: [['h1']] });
@@ -52,6 +52,14 @@ export const model = defineModel({
     'MCCanaryExperiment.cfg',
     { file: 'MCRolloutDebugLateOrder.cfg', expect: { violation: 'DebugLateOrder', states: 6 } },
     { file: 'MCRolloutDebugFailsLast.cfg', expect: { violation: 'DebugFailsLast', states: 15 } },
+    ...brokenConfigs({
+      'MCRolloutBrokenStale.cfg': 'BlastRadiusLeWaveInv',
+      'MCCanaryExperimentBrokenNoBaseline.cfg': 'OutageNotBlamedInv',
+      'MCCanaryExperimentBrokenFewPages.cfg': 'RegressionCaughtInv',
+      'MCRolloutBrokenNoFloor.cfg': 'CapacityFloorInv',
+      'MCFeatureFlagBrokenOnePath.cfg': 'KillSwitchWorksProp',
+      'MCFailingHostsBrokenDown.cfg': 'DownHostsCountProp',
+    }),
   ],
   mapping,
   mappings: [
@@ -63,7 +71,7 @@ export const model = defineModel({
     },
   ],
   stepProperties,
-  timed: timedOf(replayed),
+  checks,
   messageChecks: {},
   fairness: { retransmits: true },
   lesson,

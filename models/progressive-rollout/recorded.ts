@@ -9,4 +9,21 @@ export const recorded = {
     "MCFeatureFlagLiveness.cfg": [1366, 10645, 17],
     "MCCanaryExperiment.cfg": [788, 5694, 5],
   },
+  costs: {
+    "messagesPerOperation": 19.5,
+    "messagesPerOperationWithFault": 11.6,
+    "bytesPerOperation": 1210,
+    "bytesPerOperationWithFault": 793,
+    "messagesPerTickInOutage": 1.5,
+  },
+  mutants: {
+    "a new version goes to all hosts, whatever the wave": 5,
+    "a wave ends although one host was not upgraded": 3,
+    "missing data is read as healthy": 38,
+    "the error rate includes the old version's pages": 1,
+    "a host executes an outdated order": 4,
+    "users are hashed again when the percentage grows": 8,
+    "a flag is evaluated twice in one request": 1,
+    "a crash loop is not a health signal": 52,
+  },
 };

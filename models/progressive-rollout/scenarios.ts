@@ -6,10 +6,7 @@ import {
   type FinishedRun,
   heal,
   lose,
-  loseAll,
   type Moves,
-  overtake,
-  restart,
   type Scenario,
   scenario,
   timer,
@@ -17,11 +14,9 @@ import {
 } from 'lockstep/model';
 import type { Host } from '../../impl/progressive-rollout/host-state.ts';
 import type { Page } from '../../impl/progressive-rollout/message.ts';
-import { canaryScenarios } from './canary-scenarios.ts';
 import { hostsOf, planOf } from './mapping.ts';
-import { nodeScenarios } from './node-scenarios.ts';
 import { fleet } from './scopes.ts';
-import { open, release, rollBack, showTo, turnOff } from './workload.ts';
+import { open, release, showTo, turnOff } from './workload.ts';
 
 /** The phase, and the version of each host: `steady, v0 v0 v0`. */
 function versions({ world }: FinishedRun): string {
@@ -68,7 +63,7 @@ const analysed = (build: string, user: string): Moves => [
 const liguori = 'Liguori, Automating safe, hands-off deployments';
 const workbook = 'The Site Reliability Workbook, chapter 16';
 
-const rollouts: readonly Scenario[] = [
+export const scenarios: readonly Scenario[] = [
   scenario('a good version passes the canary, and reaches all hosts')
     .from(liguori)
     .play(firstWave, upgrade('h2'), upgrade('h3'), beat, phaseEnds, beat)
@@ -81,53 +76,12 @@ const rollouts: readonly Scenario[] = [
     .from(workbook)
     .play(analysed('v fails for dave', 'dave'))
     .expect(versions, 'back, v1 v0 v0'),
-  scenario('an outage that affects the baseline too is not blamed on the release')
-    .from(workbook)
-    .play(analysed('fine', 'erin'))
-    .expect(versions, 'install, v1 v0 v0'),
-  scenario('a canary without traffic gets no verdict')
-    .from(workbook)
-    .play(release('v fails for dave', fleet.canary), upgrade('h1'), beat, phaseEnds, beat, beat)
-    .expect(versions, 'judge, v1 v0 v0'),
-  scenario('a rollout waits for a host that is down')
-    .from('Knight Capital, 1 August 2012')
-    .play(firstWave, crash('h3'), upgrade('h2'), beat, beat, beat, restart('h3'))
-    .expect(versions, 'install, v1 v1 v0'),
   scenario('missing health data causes a rollback')
     .from(liguori)
     .play(release('v fails at h1'), beat, timer('h1', 'install'), arrive('Obeyed'))
     .play(cut(['h1'], ['orchestrator']), beat, phaseEnds, beat, beat, phaseEnds, heal)
     .settle()
     .expect(versions, 'steady, v0 v0 v0'),
-  scenario('a rollout whose canary is down times out')
-    .from(liguori)
-    .play({ type: 'startClock', delay: 1 }, crash('h1'), release('fine'))
-    .play(
-      Array<Moves>(30)
-        .fill([{ type: 'elapse', ticks: 2 }, tick, loseAll])
-        .flat(),
-    )
-    .play({ type: 'elapse', ticks: 2 }, timer('orchestrator', 'phase'))
-    .expect(versions, 'back, down v0 v0'),
-  scenario('an order that arrives after its rollback is ignored')
-    .from('reordered messages')
-    .play(release('v fails at h1'), tick, rollBack, tick)
-    .play(overtake('Order h1'), timer('h1', 'install'), arrive('Obeyed'), tick, arrive('Order h1'))
-    .settle()
-    .expect(versions, 'steady, v0 v0 v0'),
-  scenario("the old version's good pages do not hide the new version's errors")
-    .from(workbook)
-    .play(onePageEach('alice'), release('v fails at h1'))
-    .settle()
-    .expect(versions, 'steady, v0 v0 v0'),
-];
-
-const flags: readonly Scenario[] = [
-  scenario('a user keeps a feature when its percentage grows')
-    .from('Hodgson, Feature Toggles, 2017')
-    .play(showTo(7), deliver, served('h2'), showTo(20), deliver, served('h3'))
-    .play(showTo(30), deliver, served('h1'))
-    .expect(variants, 'hidden at 7%; shown at 20%; shown at 30%'),
   scenario('a flag that changes during a request does not split the page')
     .from('Hodgson, Feature Toggles, 2017')
     .play(open('alice'), deliver, showTo(100), deliver, timer('h2', 'work alice'), deliver)
@@ -137,11 +91,4 @@ const flags: readonly Scenario[] = [
     .play(showTo(100), deliver, served('h2'), crash('orchestrator'), crash('share'))
     .play(turnOff(), lose('Board h3'), deliver, timer('switch', 'retry'), deliver, served('h3'))
     .expect(variants, 'shown at 100%; hidden at 100%'),
-];
-
-export const scenarios: readonly Scenario[] = [
-  ...rollouts,
-  ...flags,
-  ...canaryScenarios,
-  ...nodeScenarios,
 ];

@@ -1,5 +1,5 @@
 /** The fleets in which the protocol is checked, and their builds. A build's name says how it fails. */
-import type { NodeId, Protocol, World } from 'lockstep/model';
+import { type NodeId, type Protocol, setupOf, withSetup } from 'lockstep/model';
 import type { CanaryOptions } from '../../impl/progressive-rollout/canary.ts';
 import type { Application } from '../../impl/progressive-rollout/page.ts';
 import {
@@ -42,13 +42,9 @@ export const fleet: Fleet = {
 /** Scenarios and `refine` leave out the health checks. The drawn settings and the soak have them. */
 export const replayed: Fleet = { ...fleet, checksHealth: false };
 
-const fleets = new WeakMap<Protocol, Fleet>();
-
 export function protocolFor(options: Fleet): Protocol {
   const { canary: _, ...rest } = options;
-  const protocol = progressiveRollout(rest);
-  fleets.set(protocol, options);
-  return protocol;
+  return withSetup(progressiveRollout(rest), options);
 }
 
-export const fleetOf = ({ protocol }: World): Fleet => fleets.get(protocol) ?? replayed;
+export const fleetOf = setupOf<Fleet>;

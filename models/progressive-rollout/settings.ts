@@ -1,7 +1,6 @@
 /** The settings that random histories draw. Every option varies. */
 import { defineSettings } from 'lockstep/model';
 import { type Fleet, fleet, protocolFor } from './scopes.ts';
-import { timedOf } from './timed.ts';
 import { anything } from './workload.ts';
 
 const shapes = [
@@ -37,7 +36,6 @@ export const settings = defineSettings({
     return {
       protocol: protocolFor(options),
       workload: anything(flag),
-      timed: timedOf(options),
       constants: {
         Wave: shape.waves.map((wave) => new Set(wave)),
         Spare: shape.spare,

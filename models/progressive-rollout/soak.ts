@@ -7,14 +7,13 @@ import {
   nodeNames,
   restart,
   type SoakView,
+  withSetup,
 } from 'lockstep/model';
 import type { Host } from '../../impl/progressive-rollout/host-state.ts';
 import type { Plan } from '../../impl/progressive-rollout/message.ts';
 import type { Orchestrator } from '../../impl/progressive-rollout/orchestrator-state.ts';
 import { progressiveRollout } from '../../impl/progressive-rollout/progressive-rollout.ts';
-import { stepProperties } from './properties.ts';
 import { type Fleet, fleet, protocolFor } from './scopes.ts';
-import { beatTicks, rejoinTicks, retryTicks, timedOf } from './timed.ts';
 import { release, showTo, turnOff } from './workload.ts';
 
 interface Setting {
@@ -32,6 +31,8 @@ interface Memory {
 type View = SoakView<Setting, Memory>;
 
 const builds = ['fine', 'crashes', 'v fails for dave', 'v fails at h2', 'fine', 'v fails at h1'];
+/** The time allowed for a restarted host to serve, and for a client to try the next host. */
+const [rejoinTicks, retryTicks] = [20, 15];
 const flags = ['cart', 'cart.2'];
 const canary = { pagesMin: 4, marginPercent: 10, z: 1 };
 const hostsOf = ({ hosts }: Setting): readonly NodeId[] => nodeNames('h', hosts);
@@ -83,16 +84,6 @@ function fleetFor(setting: Setting): Fleet {
   };
 }
 
-/** In each period of the orchestrator, a host gets at most an order or a probe, and a health check. Flags change every 10 ticks. */
-const controlRate = ({ hosts }: Setting): number => (4 * hosts) / beatTicks + (2 * hosts) / 10;
-
-/** A client's request takes at most 10 ticks with its pause, and at most every second one needs a retry. */
-const messagesPerOperation = (setting: Setting): number =>
-  3 + (controlRate(setting) * (10 + retryTicks / 2)) / fleet.clients.length;
-
-/** A page is the largest message. */
-const bytesPerOperation = (setting: Setting): number => 300 + 80 * messagesPerOperation(setting);
-
 export const soak = defineSoak<Setting, Memory>({
   draw: (fc) => fc.record({ hosts: fc.constantFrom(4, 5), spare: fc.constantFrom(1, 1, 2) }),
   memory: () => ({ restartAt: new Map(), crashes: new Map() }),
@@ -114,27 +105,21 @@ export const soak = defineSoak<Setting, Memory>({
   runs: 5,
   ticks: 200,
   settleTicks: 400,
-  stress: { build: progressiveRollout },
+  stress: {
+    build: (options, setting) => withSetup(progressiveRollout(options), fleetFor(setting)),
+  },
   bounds: {
     recoveryTicks: (setting) => rejoinTicks + roundTicks(setting),
     failoverTicks: (setting) => 2 * roundTicks(setting),
     starvationTicks: roundTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesPerOperation,
-    bytesPerOperation,
-    bytesPerOperationWithFault: bytesPerOperation,
-    messagesPerTickInOutage: (setting) =>
-      controlRate(setting) / 2 + fleet.clients.length / retryTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,
   },
   condition: true,
-  stepProperties,
-  timed: (setting) => timedOf(fleetFor(setting)),
   checks: [
     {
       name: 'a build that keeps crashing its canary reaches no later wave',

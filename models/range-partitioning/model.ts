@@ -1,6 +1,6 @@
 /** Range partitioning: the configurations, mappings, scopes and minimum evidence of its verification. */
 import { defineModel, usualFaults } from 'lockstep/model';
-import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { catchUpMapping } from './catch-up-mapping.ts';
 import { compaction } from './compaction.ts';
 import { condition } from './condition.ts';
@@ -8,15 +8,14 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { service } from './projection.ts';
-import { invariants, stepProperties } from './properties.ts';
+import { checks, endsByDeadline, invariants, stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scanMapping } from './scan-mapping.ts';
 import { scenarios } from './scenarios.ts';
-import { clients, keysOf, settings } from './settings.ts';
+import { clients, keysOf, protocolFor, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { splitMergeMapping } from './split-merge-mapping.ts';
-import { timed } from './timed.ts';
 import { anything, settled } from './workload.ts';
 
 export const model = defineModel({
@@ -49,6 +48,15 @@ export const model = defineModel({
     { file: 'MCRangeMoveDebugOrphan.cfg', expect: { violation: 'DebugNoOrphan', states: 7 } },
     { file: 'MCSplitMergeDebugOld.cfg', expect: { violation: 'DebugNewestRanges', states: 2 } },
     'MCCatchUp.cfg',
+    ...brokenConfigs({
+      'MCRangeMoveBrokenOpen.cfg': 'OneOwnerInv',
+      'MCRangeMoveBrokenLateCopy.cfg': 'AckedAtOwnerProp',
+      'MCRangeMoveBrokenOldCopy.cfg': 'AckedAtOwnerProp',
+      'MCRangeMoveBrokenLateMap.cfg': 'OneOwnerInv',
+      'MCSplitMergeBrokenUnheard.cfg': 'OneOwnerInv',
+      'MCRangeMoveBrokenForever.cfg': 'MoveCompletesProp',
+      'MCRangeScanBrokenDuplicate.cfg': 'KeysOnceInOrderInv',
+    }),
   ],
   mapping,
   mappings: [
@@ -58,7 +66,8 @@ export const model = defineModel({
   ],
   invariants,
   stepProperties,
-  timed: timed(20),
+  timed: [endsByDeadline],
+  checks,
   soak,
   compaction,
   messageChecks: {},
@@ -66,16 +75,18 @@ export const model = defineModel({
     retransmits: true,
     waived: {
       Ask: 'the workload ends, while the clients of the specification ask for ever',
-      Hear: 'a server gets a map only if it isHolder the server, or when a request shows that its own is old',
+      Hear: 'a server gets a map only if it concerns the server, or when a request shows that its own is old',
     },
   },
   replay: {
     config: 'MCRangeMoveReplay.cfg',
-    protocol: rangePartitioning({
+    protocol: protocolFor({
       service,
       servers: ['s1', 's2', 's3'],
       clients,
       batch: 2,
+      giveUpAfter: 1000,
+      lookAfter: 20,
     }),
     options: { network: 'copies' },
     workload: anything,

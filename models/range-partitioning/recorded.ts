@@ -9,4 +9,21 @@ export const recorded = {
     "MCRangeScan.cfg": [3322, 44841, 15],
     "MCCatchUp.cfg": [265, 2064, 8],
   },
+  costs: {
+    "messagesPerOperation": 3.9,
+    "messagesPerOperationWithFault": 2.79,
+    "bytesPerOperation": 254,
+    "bytesPerOperationWithFault": 186,
+    "messagesPerTickInOutage": 5.16,
+  },
+  mutants: {
+    "the owner does not check the epoch": 1,
+    "the fence is kept in memory": 1,
+    "the catch-up is skipped": 3,
+    "the client table does not move with the range": 1,
+    "neighbours on two servers merge": 43,
+    "a duplicate acknowledgement sends another copy": 6,
+    "a range that is written faster than it is copied is never fenced": 26,
+    "the former owner serves a page after it has deleted the range": 1,
+  },
 };

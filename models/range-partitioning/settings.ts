@@ -1,23 +1,23 @@
 /** The clusters of random histories: servers, first ranges, batch size, timeouts and keys vary. */
 import {
   defineSettings,
-  nodeInvariant,
   nodeNames,
-  sameData,
+  type Protocol,
   similarNames,
   type World,
+  withSetup,
 } from 'lockstep/model';
-import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
-import type { Server } from '../../impl/range-partitioning/shards.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
+import {
+  type RangePartitioningOptions,
+  rangePartitioning,
+} from '../../impl/range-partitioning/range-partitioning.ts';
 import { service, x } from './projection.ts';
-import { invariants } from './properties.ts';
-import { timed } from './timed.ts';
+import type { Timeouts } from './properties.ts';
 
 export const clients = ['alice', 'bob', 'carol'];
 
 /** A key that looks like the name of an entry in the client table. */
-export const other = 'client alice';
+const other = 'client alice';
 /** A key between `other` and `x`. */
 export const middle = 'm';
 
@@ -30,6 +30,9 @@ const layouts = [
 
 const keysWith = (more: readonly string[]): readonly string[] =>
   ['', other, middle, x, ...more].toSorted();
+
+export const protocolFor = (options: RangePartitioningOptions & Timeouts): Protocol =>
+  withSetup(rangePartitioning(options), options);
 
 export const settings = defineSettings({
   histories: 70,
@@ -45,23 +48,14 @@ export const settings = defineSettings({
     const servers = nodeNames('s', layout.servers);
     const upper = [keysWith(keys)[layout.cut - 1] as string, 's1'] as const;
     return {
-      protocol: rangePartitioning({
+      protocol: protocolFor({
         service,
         servers,
         clients,
         ranges: layout.cut === 1 ? [upper] : [['', 's2'], upper],
-        ...withoutDefaults(options, { batch: 100, giveUpAfter: 1000, lookAfter: 20 }),
+        ...options,
       }),
       constants: { Server: new Set(servers), Cut: layout.cut, Batch: options.batch },
-      timed: timed(options.lookAfter),
-      invariants: [
-        ...invariants,
-        nodeInvariant<Server>(
-          'each option has the given value, or its documented default',
-          (_, node) => node === 's1',
-          ({ setting }) => sameData({ ...setting, ...options }, setting),
-        ),
-      ],
     };
   },
 });

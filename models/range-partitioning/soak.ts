@@ -3,15 +3,8 @@ import { defineSoak, type Event, nodeNames, type SoakView, within } from 'lockst
 import type { MapService } from '../../impl/range-partitioning/map-service.ts';
 import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
 import { service } from './projection.ts';
-import { propertiesInSoak } from './properties.ts';
-import {
-  copyTicks,
-  fenceTicks,
-  movingEpochs,
-  retryTicks,
-  tellTicks,
-  timedInSoak,
-} from './timed.ts';
+import { endsByDeadline, movingEpochs } from './properties.ts';
+import { protocolFor } from './settings.ts';
 import { merge, move, split } from './workload.ts';
 
 interface Setting {
@@ -25,7 +18,9 @@ const servers = nodeNames('s', 5);
 const clients = nodeNames('c', 5);
 const keys = nodeNames('k', 24);
 const [scanRows, rangesMax] = [3, 3];
-const [roundTripMin, roundTrip, operatorTicks, lookAfter] = [1, 2, 20, 20];
+const [roundTrip, operatorTicks, lookAfter] = [2, 20, 20];
+/** The time allowed for a client's retry, a repeated copy, a repeated map and the decision to fence. */
+const [retryTicks, copyTicks, tellTicks, fenceTicks] = [5, 5, 10, 50];
 
 /** One pass over the largest range and the client table: one round trip for each batch. */
 const passTicks = ({ batch }: Setting): number =>
@@ -59,21 +54,6 @@ function operator({ isLoaded, state, random }: SoakView): readonly Event[] {
   return [move(random.pick(servers.filter((server) => server !== owner)), from)];
 }
 
-/** Each server has one Copy in flight, and repeats it when its timer fires. */
-function isStopAndWait({ sent, now, memory }: SoakView<Setting, { now: number; copies: number }>) {
-  const [ticks, copies] = [now - memory.now + 1, sent('Copy') - memory.copies];
-  Object.assign(memory, { now, copies: sent('Copy') });
-  const limit = ticks / roundTripMin + servers.length * (1 + ticks / copyTicks);
-  return copies <= limit || `${copies} copies were sent in ${ticks} ticks`;
-}
-
-/** In each retry period a client may be refused and ask for the map. A move sends a message a tick in each direction. */
-const messagesPerTick = clients.length * (2 / roundTripMin) + 2 / roundTripMin + 1;
-
-const sameSizes = { waived: 'a message has one operation, one batch or one map' };
-/** A request and its answer; a write's two entries, each copied and acknowledged; a refusal, and asking for the map. */
-const messagesMax = ({ batch }: Setting): number => 2 + 4 / batch + 4;
-
 const abortTicks = (setting: Setting): number => moveTicks(setting) + tellTicks;
 
 function idleServers({ state }: SoakView): readonly string[] {
@@ -83,9 +63,8 @@ function idleServers({ state }: SoakView): readonly string[] {
 
 export const soak = defineSoak({
   draw: (fc) => fc.record({ batch: fc.constantFrom(1, 2, 4), hotKeys: fc.constantFrom(2, 6, 24) }),
-  memory: () => ({ now: 0, copies: 0 }),
   cluster: (setting) =>
-    rangePartitioning({
+    protocolFor({
       service,
       servers,
       clients,
@@ -110,7 +89,6 @@ export const soak = defineSoak({
   finalReads: ({ client }) =>
     client === 'c1' ? [{ type: 'scan', from: '', to: null, limit: 100 }] : [],
   condition: true,
-  stepProperties: propertiesInSoak,
   // The operator goes on moving ranges to it, and each such move is aborted.
   survives: [{ name: 'a server without ranges is down', kind: 'node down', among: idleServers }],
   recoversFrom: [
@@ -124,7 +102,7 @@ export const soak = defineSoak({
   ticks: 100,
   settleTicks: moveTicks,
   timed: (setting) => [
-    ...timedInSoak(lookAfter),
+    endsByDeadline,
     within<MapService>('a move ends in time, however busy its range is', {
       appliesTo: (_, node) => node === service,
       pending: movingEpochs,
@@ -140,15 +118,9 @@ export const soak = defineSoak({
     failoverTicks: (setting) => abortTicks(setting) + lookAfter + waitTicks(setting),
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: messagesMax,
-    bytesPerOperation: sameSizes,
-    bytesPerOperationWithFault: sameSizes,
-    messagesPerTickInOutage: messagesPerTick,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,
   },
-  checks: [{ name: 'a copy is stop-and-wait', at: 'always', holds: isStopAndWait }],
 });

@@ -21,7 +21,7 @@ import { keysOf } from './settings.ts';
 const call = (node: string, operation: Operation): Event => callAny(node, operation);
 export const get = (node: string, key = x) => call(node, { type: 'get', key });
 export const put = (node: string, value: Value, key = x) => call(node, { type: 'put', key, value });
-export const cas = (node: string, from: Value, to: Value, key = x) =>
+const cas = (node: string, from: Value, to: Value, key = x) =>
   call(node, { type: 'cas', key, from, to });
 export const scan = (node: string, from = '', to: string | null = null, limit = 100) =>
   call(node, { type: 'scan', from, to, limit });

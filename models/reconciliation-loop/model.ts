@@ -2,18 +2,18 @@
 import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Informer } from '../../impl/reconciliation-loop/informer.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { autoscalerMapping } from './autoscaler-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { desiredState } from './object.ts';
-import { invariantsOf, stepPropertiesOf } from './properties.ts';
+import { checks, delayTicks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { autoscaler, protocolFor, reduced, replayed } from './scopes.ts';
 import { settings, survivesOf } from './settings.ts';
 import { soak } from './soak.ts';
-import { delayTicks, timedOf } from './timed.ts';
 import {
   recreate,
   replace,
@@ -63,12 +63,14 @@ export const model = defineModel({
     'MCReconcilerRollback.cfg',
     'MCAutoscaler.cfg',
     'MCAutoscalerFlapping.cfg',
+    ...brokenConfigs({
+      'MCReconcilerBrokenOverwrite.cfg': 'NoDuplicateChildProp',
+      'MCReconcilerBrokenNoVersion.cfg': 'NeverDeleteLiveProp',
+    }),
   ],
   mapping,
   mappings: [{ mapping: autoscalerMapping, config: 'MCAutoscalerReplay.cfg' }],
-  invariants: invariantsOf(replayed),
-  stepProperties: stepPropertiesOf(replayed),
-  timed: timedOf(replayed),
+  checks,
   soak,
   messageChecks: {},
   fairness: { retransmits: true },

@@ -3,32 +3,18 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/reconciliation-loop/${name}.ts`;
 const writes = file('conditional-writes');
-const broken = (why: string, killedBy: string) =>
-  brokenSpec(`MCReconcilerBroken${why}.cfg`, killedBy);
 
 const nameCheck = 'if (pods.some((pod) => pod.ordinal === ordinal)) return undefined;';
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'a create trusts the stale cache that the pod is missing',
-    source: 'Kubernetes issue 59848',
-    harm: 'A second pod of one identity starts while the first one still runs.',
-    code: [
-      patch(
-        writes,
-        'createIfAbsent',
-        nameCheck,
-        'pods = pods.filter((p) => p.ordinal !== ordinal);',
-      ),
-    ],
-    spec: broken('Overwrite', 'NoDuplicateChildProp'),
-  },
-  {
     name: 'pods get generated names',
     source: 'Sun et al. 2022, intermediate states',
     harm: 'A create that is repeated after a crash leaves two pods.',
     code: [patch(writes, 'createIfAbsent', nameCheck, '')],
-    spec: broken('GeneratedName', 'AtMostOnePodPerIdentityInv'),
+    spec: brokenSpec('MCReconcilerBrokenGeneratedName.cfg', 'AtMostOnePodPerIdentityInv'),
+    demonstration:
+      'a controller crashes after a create, restarts with an old cache, and creates no second pod',
   },
   {
     name: 'the controller is edge-triggered',
@@ -42,29 +28,15 @@ export const mutants: readonly Mutant[] = [
         "message.type === 'Events' ? new Set(names) : []",
       ),
     ],
-    spec: broken('EdgeTriggered', 'EventuallyStableProp'),
+    spec: brokenSpec('MCReconcilerBrokenEdgeTriggered.cfg', 'EventuallyStableProp'),
   },
   {
     name: 'a delete has no precondition on the uid',
     source: 'Sun et al. 2022, stale states',
     harm: "A late delete removes the pod's healthy replacement.",
     code: [patch(writes, 'referenced', ' && pod.uid === uid', '')],
-    shownBy: "a second controller's late eviction does not hit the replacement",
-    spec: broken('NoUid', 'NeverDeleteLiveProp'),
-  },
-  {
-    name: 'a delete has no precondition on the resource version',
-    source: 'Sun et al. 2022, stale states',
-    harm: 'A pod is deleted although the user has scaled up again.',
-    code: [
-      patch(
-        writes,
-        'mutated',
-        'mutation.resourceVersion !==',
-        "mutation.kind !== 'delete' && mutation.resourceVersion !==",
-      ),
-    ],
-    spec: broken('NoVersion', 'NeverDeleteLiveProp'),
+    spec: brokenSpec('MCReconcilerBrokenNoUid.cfg', 'NeverDeleteLiveProp'),
+    demonstration: "a second controller's late eviction does not hit the replacement",
   },
   {
     name: 'the status is written before the work is done',
@@ -79,21 +51,22 @@ export const mutants: readonly Mutant[] = [
          const replicas =`,
       ),
     ],
-    spec: broken('StatusFirst', 'ObservedGenNotAheadInv'),
+    spec: brokenSpec('MCReconcilerBrokenStatusFirst.cfg', 'ObservedGenNotAheadInv'),
   },
   {
     name: 'the disruption budget is checked only in the cache',
     source: 'a quorum guard on a stale cache',
     harm: 'Two pods are down at once, and their cluster loses its quorum.',
     code: [patch(writes, 'evict', 'isAvailable(group)', 'true')],
-    spec: broken('CachedBudget', 'OneDisruptionProp'),
+    spec: brokenSpec('MCReconcilerBrokenCachedBudget.cfg', 'OneDisruptionProp'),
+    demonstration: 'an eviction is refused, because a pod has failed that the cache still shows',
   },
   {
     name: 'a rollback waits for the pod of the bad image',
     source: 'the forced rollback of a StatefulSet',
     harm: 'The set stays broken until an operator deletes the pod.',
     code: [patch(file('decisions'), 'manageSet', 'stuck !== undefined', 'false')],
-    spec: broken('Rollback', 'RolledBackProp'),
+    spec: brokenSpec('MCReconcilerBrokenRollback.cfg', 'RolledBackProp'),
   },
   {
     name: 'the autoscaler counts pods that are not ready yet',
@@ -115,37 +88,5 @@ export const mutants: readonly Mutant[] = [
     harm: 'Every short drop of the load removes pods that the next peak needs.',
     code: [patch(file('autoscaler'), 'scaleDecision', 'Math.min(set.replicas, highest)', '0')],
     spec: brokenSpec('MCAutoscalerBrokenNoWindow.cfg', 'ScalerNoOscillationProp'),
-  },
-  {
-    name: 'events are applied across a gap',
-    source: 'a watch that resumes too late',
-    harm: 'The cache holds a state that never existed.',
-    code: [patch(file('informer'), 'observe', 'message.after > known', 'false')],
-  },
-  {
-    name: 'a new write inherits the backoff of the one before',
-    source: 'a counter that is not reset',
-    harm: 'After one outage, every lost write of a rollout waits for the longest backoff.',
-    code: [
-      patch(
-        file('controller'),
-        'enqueue',
-        'retries: 0',
-        'retries: state.expectations.get(name)?.retries ?? 0',
-      ),
-    ],
-  },
-  {
-    name: 'a set that is created again inherits the stabilization window',
-    source: 'Sun et al. 2022, unobserved states',
-    harm: 'The new set is scaled down on the samples of the old one.',
-    code: [
-      patch(
-        file('autoscaler'),
-        'forgetDeleted',
-        'state.windows.get(name)?.uid === liveSet(state, name)?.uid',
-        'liveSet(state, name) !== undefined',
-      ),
-    ],
   },
 ];

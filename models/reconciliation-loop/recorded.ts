@@ -9,4 +9,22 @@ export const recorded = {
     "MCAutoscaler.cfg": [527, 1936, 16],
     "MCAutoscalerFlapping.cfg": [921, 3865, 16],
   },
+  costs: {
+    "messagesPerOperation": 16.6,
+    "messagesPerOperationWithFault": 10,
+    "bytesPerOperation": 3110,
+    "bytesPerOperationWithFault": 1920,
+    "messagesPerTickInOutage": 0.308,
+    "messagesPerTickAtRest": 0.256,
+  },
+  mutants: {
+    "pods get generated names": 3,
+    "the controller is edge-triggered": 2,
+    "a delete has no precondition on the uid": 4,
+    "the status is written before the work is done": 2,
+    "the disruption budget is checked only in the cache": 4,
+    "a rollback waits for the pod of the bad image": "refine",
+    "the autoscaler counts pods that are not ready yet": 4,
+    "the autoscaler has no stabilization window": 4,
+  },
 };

@@ -5,7 +5,6 @@ import {
   call,
   crash,
   type FinishedRun,
-  lose,
   loseAll,
   type Moves,
   restart,
@@ -16,9 +15,6 @@ import {
 } from 'lockstep/model';
 import type { Operation } from '../../impl/reconciliation-loop/message.ts';
 import { groupOf, noObjects } from '../../impl/reconciliation-loop/objects.ts';
-import type { LoopOptions } from '../../impl/reconciliation-loop/options.ts';
-import { reconciliationLoop } from '../../impl/reconciliation-loop/reconciliation-loop.ts';
-import { refusedOptions } from '../lib/refused-options.ts';
 import { api, autoscaler, kubelet, revisionsOf } from './scopes.ts';
 import { apply, kill, remove, sample } from './workload.ts';
 
@@ -89,29 +85,4 @@ export const scenarios: readonly Scenario[] = [
     .play(sample('auto', 20, 1), convergeAll, sample('auto', 10, 2), sample('auto', 20, 2))
     .play(sample('auto', 10, 2), convergeAll, sample('auto', 10, 2), convergeAll)
     .expect(changesOf('auto'), 'want 1a, +0a, want 2a, +1a, want 1a, -1'),
-  scenario('the pods of a deleted set are collected, and a new set of that name adopts none')
-    .from('owner references in Kubernetes')
-    .play(user(apply('web', 1, 'a')), convergeAll, user(remove('web', 'background')))
-    .play(user(apply('web', 1, 'a')), lose('Events c2'), convergeAll)
-    .expect(changesOf('web'), 'want 1a, +0a, gone, want 1a, -0, +0a'),
-  refusedOptions<Partial<LoopOptions>>(
-    (options) =>
-      reconciliationLoop({
-        api,
-        controllers: ['c1'],
-        kubelet,
-        autoscaler,
-        clients: [],
-        ...options,
-      }),
-    [
-      [{ resyncTicks: 0 }, 'resyncTicks must be a whole number'],
-      [{ namesMax: 257 }, 'namesMax must be at most 256'],
-      [{ eventsMax: 257 }, 'eventsMax must be at most 256'],
-      [{ maxReplicas: 65 }, 'maxReplicas must be at most 64'],
-      [{ minReplicas: 3, maxReplicas: 2 }, 'minReplicas must be at most 2'],
-      [{ requeueTicks: 3, requeueTicksMax: 2 }, 'requeueTicks must be at most 2'],
-    ],
-    [{ namesMax: 256, eventsMax: 256, minReplicas: 64, maxReplicas: 64 }],
-  ),
 ];

@@ -1,5 +1,12 @@
 /** The clusters in which the protocol is checked, and how the checks read their worlds. */
-import type { Effect, Protocol, Step, World } from 'lockstep/model';
+import {
+  type Effect,
+  type Protocol,
+  type Step,
+  setupOf,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import type { ApiRecord } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Message } from '../../impl/reconciliation-loop/message.ts';
 import { noObjects, type Objects } from '../../impl/reconciliation-loop/objects.ts';
@@ -47,19 +54,12 @@ export const scaledName = ({ names }: Cluster): string => names.at(-1) as string
 
 export const watchersOf = ({ controllers }: Cluster) => [...controllers, kubelet, autoscaler];
 
-const known = new WeakMap<Protocol, Cluster>();
-
-function registered(protocol: Protocol, cluster: Cluster): Protocol {
-  known.set(protocol, cluster);
-  return protocol;
-}
-
 export function protocolFor(cluster: Cluster): Protocol {
   const { names: _, scaledCount: __, ...options } = cluster;
-  return registered(reconciliationLoop(options), cluster);
+  return withSetup(reconciliationLoop(options), cluster);
 }
 
-export const clusterOf = ({ protocol }: World): Cluster => known.get(protocol) ?? replayed;
+export const clusterOf = setupOf<Cluster>;
 
 /**
  * For refinement: only the API server and these watchers run. They also take messages as inputs. No timer is
@@ -86,7 +86,7 @@ export function reduced(cluster: Cluster, watchers: readonly string[], resyncs =
   };
   const programs = new Map(nodes.map((node) => [node, programOf(node)]));
   const program = (node: string) => programs.get(node) as ReturnType<Protocol['program']>;
-  return registered({ name: whole.name, nodes, clients: [], program }, cluster);
+  return withSetup({ name: whole.name, nodes, clients: [], program }, cluster);
 }
 
 /** Undefined while the node is down. */
@@ -94,7 +94,7 @@ export function stateOf<State>({ nodes }: World, node: string): State | undefine
   return nodes.get(node)?.state as State | undefined;
 }
 
-export const recordsOf = ({ nodes }: World) => nodes.get(api)?.records as readonly ApiRecord[];
+const recordsOf = ({ nodes }: World) => nodes.get(api)?.records as readonly ApiRecord[];
 
 export const sentIn = ({ network }: World) => network.everSent as readonly Message[];
 

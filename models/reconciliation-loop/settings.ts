@@ -1,9 +1,7 @@
 /** The settings that random histories and the soak draw. Every option varies. */
 import { defineSettings, type FastCheck, nodeNames, similarNames } from 'lockstep/model';
 import { desiredState } from './object.ts';
-import { invariantsOf, stepPropertiesOf } from './properties.ts';
 import { autoscaler, type Cluster, protocolFor, replayed } from './scopes.ts';
-import { timedOf } from './timed.ts';
 
 export const drawCluster = (fc: FastCheck) =>
   fc
@@ -47,9 +45,6 @@ export const settings = defineSettings({
   scope: (cluster) => ({
     protocol: protocolFor(cluster),
     object: desiredState(cluster),
-    invariants: invariantsOf(cluster),
-    stepProperties: stepPropertiesOf(cluster),
-    timed: timedOf(cluster),
     survives: survivesOf(cluster),
     constants: {
       Controller: new Set(cluster.controllers),

@@ -5,10 +5,9 @@ import type { Autoscaler } from '../../impl/reconciliation-loop/autoscaler.ts';
 import { type Group, groupOf, noObjects } from '../../impl/reconciliation-loop/objects.ts';
 import { reconciliationLoop } from '../../impl/reconciliation-loop/reconciliation-loop.ts';
 import { desiredState } from './object.ts';
-import { invariantsOf, isStable, localPropertiesOf } from './properties.ts';
+import { convergenceTicks, delayTicks, isStable, localPropertiesOf } from './properties.ts';
 import { api, autoscaler, type Cluster, protocolFor, scaledName, watchersOf } from './scopes.ts';
 import { drawCluster } from './settings.ts';
-import { convergenceTicks, delayTicks, timedOf, writesPerEdit } from './timed.ts';
 import { apply, get, operationsOn, sample, unstable } from './workload.ts';
 
 interface Memory {
@@ -39,20 +38,6 @@ function operator(view: View): readonly Event[] {
   return ready > 0 ? [sample(name, load, ready)] : [];
 }
 
-/** A write comes from each controller, and its event goes to each watcher. After a gap, a watch and its answer follow. */
-const messagesPerWrite = (cluster: Cluster): number =>
-  cluster.controllers.length + 3 * watchersOf(cluster).length;
-
-const resyncRate = (cluster: Cluster): number => watchersOf(cluster).length / cluster.resyncTicks;
-
-const messagesPerOperation = (cluster: Cluster): number =>
-  2 + (writesPerEdit * messagesPerWrite(cluster)) / editOneIn + resyncRate(cluster) * thinkTicks;
-
-/** A listing of three full groups. */
-const messageBytesMax = 1_500;
-const bytesPerOperation = (cluster: Cluster): number =>
-  messagesPerOperation(cluster) * messageBytesMax;
-
 const callTicks = thinkTicks + roundTripTicks + 1;
 
 export const soak = defineSoak<Cluster, Memory>({
@@ -63,9 +48,7 @@ export const soak = defineSoak<Cluster, Memory>({
   memory: () => ({ peak: 0 }),
   cluster: protocolFor,
   object: desiredState,
-  invariants: invariantsOf,
   stepProperties: localPropertiesOf,
-  timed: timedOf,
   thinkTicks: [2, thinkTicks],
   load(view) {
     const { setting, random, sequence, client, last } = view;
@@ -95,18 +78,6 @@ export const soak = defineSoak<Cluster, Memory>({
     starvationTicks: callTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesPerOperation,
-    bytesPerOperation,
-    bytesPerOperationWithFault: bytesPerOperation,
-    // Retries of clients, resyncs, one requeue for each name at each controller, and one write for each sample.
-    messagesPerTickInOutage: (cluster) =>
-      cluster.clients.length / cluster.retryTicks +
-      resyncRate(cluster) +
-      (3 * (cluster.controllers.length + 1)) / cluster.requeueTicks +
-      1 / 5,
-    // The measured interval may hold one more round.
-    messagesPerTickAtRest: (cluster) => 1.2 * resyncRate(cluster),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

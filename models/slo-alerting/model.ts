@@ -1,15 +1,15 @@
 /** SLO alerting: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
-import { byCluster } from '../lib/by-cluster.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { alertAlone, alertMapping } from './alert-mapping.ts';
 import { countedWithin } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { stepPropertiesOf, timedOf } from './properties.ts';
+import { checks, stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
-import { clusterOf, fixed, protocolFor } from './scopes.ts';
+import { fixed, protocolFor } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, counting, load, settled } from './workload.ts';
@@ -38,13 +38,20 @@ export const model = defineModel({
       expect: { violation: 'DebugFromBefore', states: 5 },
     },
     { file: 'MCBurnRateDebugBlip.cfg', expect: { violation: 'DebugBlip', states: 2 } },
+    ...brokenConfigs({
+      'MCMetricsPipelineBrokenTooSoon.cfg': 'ConservationOfCountsInv',
+      'MCMetricsPipelineBrokenAnew.cfg': 'NoDoubleCountInv',
+      'MCBurnRateBrokenOnlyLasting.cfg': 'FiresWithinInv',
+      'MCBurnRateBrokenGap.cfg': 'GapsEndNothingProp',
+      'MCBurnRateBrokenAnyAnswer.cfg': 'RefinesIncident',
+    }),
   ],
   mapping,
   mappings: [{ mapping: alertMapping, config: 'MCBurnRateReplay.cfg' }],
   messageChecks: {},
   fairness: { retransmits: true },
-  stepProperties: byCluster(stepPropertiesOf, clusterOf, fixed),
-  timed: timedOf(fixed),
+  stepProperties,
+  checks,
   replay: {
     config: 'MCMetricsPipelineReplay.cfg',
     protocol: protocolFor(fixed),

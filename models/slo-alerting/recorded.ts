@@ -7,4 +7,22 @@ export const recorded = {
     "MCBurnRate.cfg": [3370, 22897, 8],
     "MCBurnRateLiveness.cfg": [765, 3688, 8],
   },
+  costs: {
+    "messagesPerOperation": 2.41,
+    "messagesPerOperationWithFault": 2.3,
+    "bytesPerOperation": 142,
+    "bytesPerOperationWithFault": 139,
+    "messagesPerTickInOutage": 0.788,
+    "messagesPerTickAtRest": 1,
+  },
+  mutants: {
+    "a retransmitted delta is added again": 2,
+    "deduplication ignores the epoch": 2,
+    "latencies are averaged instead of merged": 1,
+    "only the long window is evaluated": 1,
+    "only the short window is evaluated": 5,
+    "low traffic is not padded": 5,
+    "missing data counts as good data": 4,
+    "a page is sent only once": "soak",
+  },
 };

@@ -1,5 +1,12 @@
 /** The clusters in which the protocol is checked, and access to the states of their nodes. */
-import type { NodeId, NodeWorld, Protocol, World } from 'lockstep/model';
+import {
+  type NodeId,
+  type NodeWorld,
+  type Protocol,
+  setupOf,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import type { Objective } from '../../impl/slo-alerting/burn-rate.ts';
 import type { Collector } from '../../impl/slo-alerting/collector.ts';
 import type { Engineer } from '../../impl/slo-alerting/engineer.ts';
@@ -34,16 +41,12 @@ export const fixed: Cluster = {
   beatTicks: 20,
 };
 
-const clusters = new WeakMap<Protocol, Cluster>();
-
 export function protocolFor(cluster: Cluster): Protocol {
   const services = new Map(cluster.services.map(([name, slo]) => [name, slo ?? undefined]));
-  const protocol = sloAlerting({ ...cluster, collector: 'collector', services });
-  clusters.set(protocol, cluster);
-  return protocol;
+  return withSetup(sloAlerting({ ...cluster, collector: 'collector', services }), cluster);
 }
 
-export const clusterOf = ({ protocol }: World): Cluster => clusters.get(protocol) ?? fixed;
+export const clusterOf = setupOf<Cluster>;
 
 export function isValid({ services }: Cluster, { service, requests, time }: Count): boolean {
   return (

@@ -2,7 +2,6 @@
 import { defineSettings, nodeNames, similarNames } from 'lockstep/model';
 import type { Objective } from '../../impl/slo-alerting/burn-rate.ts';
 import { countedWithin } from './condition.ts';
-import { timedOf } from './properties.ts';
 import { type Cluster, objective, protocolFor } from './scopes.ts';
 
 const objectives: readonly Objective[] = [
@@ -43,7 +42,6 @@ export const settings = defineSettings({
     return {
       protocol: protocolFor(cluster),
       condition: countedWithin(cluster.error),
-      timed: timedOf(cluster),
       survives: [['h1'], ['alice']],
       constants: {
         Host: new Set(cluster.hosts),

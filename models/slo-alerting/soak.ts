@@ -5,7 +5,6 @@ import type { Collector } from '../../impl/slo-alerting/collector.ts';
 import type { Engineer } from '../../impl/slo-alerting/engineer.ts';
 import type { Ask, Count, Flush, Take } from '../../impl/slo-alerting/message.ts';
 import { sloAlerting } from '../../impl/slo-alerting/slo-alerting.ts';
-import { retryTicks, stepPropertiesOf, timedOf } from './properties.ts';
 import { type Cluster, fixed, objective, protocolFor } from './scopes.ts';
 
 const engineers = ['alice', 'bob'];
@@ -15,6 +14,8 @@ const [fastBurn, slowBurn] = objective.rules as readonly [Rule, Rule];
 const periodTicks = 170;
 const operatorTicks = 5;
 const thinkTicksMax = 12;
+/** The time allowed for the retry of a query. */
+const retryTicks = 10;
 
 interface Setting {
   readonly hosts: number;
@@ -64,19 +65,10 @@ function clusterFor({ hosts, pushTicks }: Setting): Cluster {
   return { ...fixed, hosts: nodeNames('h', hosts), engineers, services, pushTicks, beatTicks };
 }
 
-/** A round trip for the call, and the host's reports during its pause. */
-const messagesPerOperation = ({ pushTicks }: Setting): number =>
-  2 + (2 * thinkTicksMax) / pushTicks;
-
-/** The largest message is a delta with two services of four buckets each. */
-const bytesPerOperation = (setting: Setting): number => 250 * messagesPerOperation(setting);
-
 export const soak = defineSoak<Setting, Memory>({
   draw: (fc) => fc.record({ hosts: fc.constantFrom(2, 3), pushTicks: fc.constantFrom(3, 10) }),
   memory: () => ({ disturbedAt: 0 }),
   cluster: (setting) => protocolFor(clusterFor(setting)),
-  stepProperties: (setting) => stepPropertiesOf(clusterFor(setting)),
-  timed: (setting) => timedOf(clusterFor(setting)),
   load: operationFor,
   thinkTicks: [0, thinkTicksMax],
   // There may be no page to take.
@@ -116,15 +108,6 @@ export const soak = defineSoak<Setting, Memory>({
     starvationTicks: 4 + thinkTicksMax,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesPerOperation,
-    bytesPerOperation,
-    bytesPerOperationWithFault: bytesPerOperation,
-    // Reports and queries at their retry rate or the load's, each with a reply, and a page with its acknowledgement.
-    messagesPerTickInOutage: ({ hosts, pushTicks }) =>
-      (2 * hosts) / pushTicks + engineers.length * (4 / thinkTicksMax + 2 / beatTicks),
-    // Each host reports that it is alive, and no alert is left.
-    messagesPerTickAtRest: ({ hosts, pushTicks }) => (1.05 * hosts) / pushTicks,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -28,7 +28,7 @@ import { placesEach } from '../../impl/trace-sampling/trace-sampling.ts';
 import { fire, withManualTimers } from '../lib/manual-timers.ts';
 import { contextMapping, namesIn } from './context-mapping.ts';
 import { traceIdFor, traceparentOf, workOf } from './requests.ts';
-import { clusterOf, fixed, registered, type Setting } from './settings.ts';
+import { clusterOf, fixed, type Setting } from './settings.ts';
 
 type AnyProgram = ReturnType<Protocol['program']>;
 
@@ -110,7 +110,7 @@ const oneCollector = part(small, ['c1'], (state: Collector) => ({
 export const refine: RefineScopeDefinition = {
   config: 'MCTailSamplingRefine.cfg',
   // A collector never reads the clock.
-  protocol: registered({ ...oneCollector, readsClock: false }, small),
+  protocol: { ...oneCollector, readsClock: false },
   options: {},
   workload: spans,
   faults: ['crash'],

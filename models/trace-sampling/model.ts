@@ -9,12 +9,11 @@ import { refine, refineAlso, renumbered } from './exhaustive.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clusterOf, fixed, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timedFor } from './timed.ts';
 import { settled, workload } from './workload.ts';
 
 function status(state: Collector | Store): string {
@@ -48,9 +47,7 @@ export const model = defineModel({
   ],
   mapping,
   mappings: [{ mapping: contextMapping, config: 'MCTraceContextReplay.cfg' }],
-  invariants,
-  stepProperties,
-  timed: timedFor(fixed),
+  checks,
   soak,
   messageChecks: {},
   fairness: { retransmits: true },

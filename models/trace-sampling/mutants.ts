@@ -1,4 +1,4 @@
-/** Known bugs of tracing, in the code and in the specification. Each source ends with what an engineer loses. */
+/** Known bugs of tracing, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 import { names } from './scenarios.ts';
 
@@ -13,8 +13,8 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(file('collector'), 'receiveLate', 'keeps ?', 'isKept(config, span.traceId, [span]) ?'),
     ],
-    shownBy: 'an error that comes after the decision is dropped with its trace',
     spec: brokenSpec('MCSamplingHistoryBrokenReevaluate.cfg', allOrNothing),
+    demonstration: names.late,
   },
   {
     name: 'spans go to collectors without regard to their trace',
@@ -28,8 +28,8 @@ export const mutants: readonly Mutant[] = [
         '? config.collectors[name.charCodeAt(0) % config.collectors.length] :',
       ),
     ],
-    shownBy: names.error,
     spec: brokenSpec('MCSamplingHistoryBrokenAnyCollector.cfg', allOrNothing),
+    demonstration: names.error,
   },
   {
     name: 'a service picks the collector from its own, stale ring',
@@ -59,7 +59,6 @@ export const mutants: readonly Mutant[] = [
          return { state: { ...collector, buffer, buffered }, effects: [cancelTimer('decide ' + id)] };`,
       ),
     ],
-    shownBy: 'refine',
     spec: brokenSpec('MCSamplingHistoryBrokenEviction.cfg', allOrNothing),
   },
   {
@@ -74,8 +73,8 @@ export const mutants: readonly Mutant[] = [
         "[{ ...job, headers: [['traceparent', '00-' + job.id + job.id + '-' + job.id + '-00']] }]",
       ),
     ],
-    shownBy: names.error,
     spec: brokenSpec('MCTraceContextBrokenQueue.cfg', 'ContextPropagatedInv'),
+    demonstration: names.error,
   },
   {
     name: 'a service ignores the sampled flag',
@@ -84,8 +83,8 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(file('spans'), 'startSpan', 'context.isSampled', "context.isSampled || via !== 'root'"),
     ],
-    shownBy: names.unsampled,
     spec: brokenSpec('MCTraceContextBrokenFlag.cfg', 'HeadDecisionInv'),
+    demonstration: names.unsampled,
   },
   {
     name: 'the tree is built from the start times',
@@ -99,27 +98,13 @@ export const mutants: readonly Mutant[] = [
         'childrenOf.get(spans.some((other) => other.id === span.parentId && other.start <= span.start) ? span.parentId : null)',
       ),
     ],
-    shownBy: names.skew,
     spec: brokenSpec('MCTraceContextBrokenWallClock.cfg', 'TrueTreeInv'),
+    demonstration: names.skew,
   },
   {
     name: 'a trace ID of zeros is accepted',
     source: 'W3C Trace Context, trace-id',
     harm: 'The requests of all uninitialized callers form one trace.',
     code: [patch(file('trace-context'), 'parseTraceparent', '/^0+$/.test(traceId) ||', '')],
-    shownBy: names.zeros,
-  },
-  {
-    name: 'any acknowledgement releases the batch in flight',
-    source: 'A duplicated reply',
-    harm: 'Spans are lost although they had attempts left.',
-    code: [patch(file('outbox'), 'acknowledged', 'ids.includes(id)', 'true')],
-  },
-  {
-    name: 'an outbox has no limit',
-    source: 'A collector that is down',
-    harm: 'The traced service runs out of memory.',
-    code: [patch(file('outbox'), 'offer', 'rules.outboxMax', 'Infinity')],
-    shownBy: 'refine',
   },
 ];

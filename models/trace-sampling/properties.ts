@@ -1,201 +1,195 @@
-/** What the specifications leave out: the outboxes, the content of spans, the store, and all timers. */
+/** The requirements that the specifications leave out: limits, delivery, the content of spans, the store and the timeouts. */
 import {
+  durableBeforeSent,
+  type NodeChecks,
   type NodeInvariant,
   type NodeStep,
   nodeInvariant,
   type StepProperty,
   sameData,
   stepProperty,
+  timeOf,
+  timerBounds,
+  within,
 } from 'lockstep/model';
-import { assemble } from '../../impl/trace-sampling/assemble.ts';
+import type { Fields } from '../../impl/lib/http-fields/fields.ts';
 import type { Collector } from '../../impl/trace-sampling/collector.ts';
-import { type FifoMap, oldestFirst } from '../../impl/trace-sampling/fifo-map.ts';
-import type { Gateway } from '../../impl/trace-sampling/gateway.ts';
+import { oldestFirst } from '../../impl/trace-sampling/fifo-map.ts';
 import {
   brokerNode,
-  gatewayNode,
+  type Limits,
   type Message,
-  type Span,
   storeNode,
 } from '../../impl/trace-sampling/message.ts';
 import type { Sender } from '../../impl/trace-sampling/outbox.ts';
 import type { Tracer } from '../../impl/trace-sampling/spans.ts';
 import type { Store } from '../../impl/trace-sampling/store.ts';
-import { messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
-import { settingOf } from './settings.ts';
-
-import { clocksOf, ended, fired, has, idsOf, spanProperties } from './span-properties.ts';
+import { messageReaders } from '../lib/step-io.ts';
+import { carriedBy } from './headers.ts';
 
 const { received, sent } = messageReaders<Message>();
 
-/** What the step must add to the outbox for `dest`. Undefined for a collector, whose specification says so. */
-function offered(step: NodeStep<Sender>, dest: string): readonly string[] | undefined {
-  if ('buffer' in step.before) return undefined;
-  const job = received(step, 'Publish')?.job;
-  if (step.node === brokerNode) return job?.work.service === dest ? [job.id] : [];
-  const span = ended(step as NodeStep<Tracer>);
-  return span?.collector === dest ? [span.id] : [];
+/** The exhaustive scopes have no clients, and drop some effects. */
+const has =
+  (field: string) =>
+  ({ before, world }: NodeStep): boolean =>
+    world.protocol.clients.length > 0 && field in (before as object);
+
+const idsOf = (items: readonly { readonly id: string }[]): readonly string[] =>
+  items.map(({ id }) => id);
+
+const fired = ({ event }: NodeStep, timer: string): boolean =>
+  event.type === 'timer' && event.timer === timer;
+
+/** The open spans that the step ends. */
+const ended = ({ before, after }: NodeStep<Tracer>) =>
+  [...before.active.values()].filter(({ span }) => !after.active.has(span.id));
+
+function ofSpans({ outboxMax }: Limits): readonly StepProperty[] {
+  return [
+    stepProperty<Tracer>(
+      'a span ends when all its calls have returned, or times out with an error, and is exported with its duration',
+      (step) => has('active')(step) && ended(step).length > 0,
+      (step) =>
+        ended(step).every(({ span, waitsFor, collector, began }) => {
+          const timesOut = fired(step, `call ${span.id}`);
+          if (!timesOut && !sameData(waitsFor, [received(step, 'Return')?.id])) return false;
+          const queuedIn = ({ outboxes }: Tracer) => outboxes.get(collector ?? '')?.items ?? [];
+          const old = idsOf(queuedIn(step.before));
+          if (collector === null || old.length >= outboxMax || old.includes(span.id)) return true;
+          const { isError, ticks } = queuedIn(step.after).find(({ id }) => id === span.id) ?? {};
+          const elapsed = timeOf(step.world, step.node).monotonic - began;
+          return sameData([isError, ticks], [span.isError || timesOut, elapsed]);
+        }),
+    ),
+    stepProperty<Tracer>(
+      "a call passes on the caller's flags, and the `tracestate` members of other vendors",
+      (step) => has('active')(step) && sent(step, 'Call', 'Publish').length > 0,
+      (step) => {
+        const cause =
+          received(step, 'Request')?.operation ??
+          received(step, 'Call')?.job ??
+          received(step, 'Deliver')?.items[0];
+        const given = foreignIn(cause && 'headers' in cause ? cause.headers : []);
+        return (
+          given === undefined ||
+          sent(step, 'Call', 'Publish').every(({ job }) => sameData(foreignIn(job.headers), given))
+        );
+      },
+    ),
+  ];
 }
 
-function outboxProblem(step: NodeStep<Sender>, dest: string): string | undefined {
-  const limits = settingOf(step.world);
-  const { batchMax, attemptsMax } =
-    step.node === brokerNode ? { batchMax: 1, attemptsMax: Infinity } : limits;
-  const {
-    items: old = [],
-    sent: inFlight = 0,
-    attempts = 0,
-  } = step.before.outboxes.get(dest) ?? {};
-  const { items = [], ...batch } = step.after.outboxes.get(dest) ?? { sent: 0, attempts: 0 };
-  const ack = received(step, 'Ack');
-  const isAcknowledged =
-    ack?.source === dest && idsOf(old.slice(0, inFlight)).every((id) => ack.ids.includes(id));
-  const timesOut = fired(step, `resend ${dest}`);
-  const isReleased = isAcknowledged || (timesOut && attempts === attemptsMax);
-  const staying = idsOf(old.slice(isReleased ? inFlight : 0));
-  const all = [...new Set([...staying, ...(offered(step, dest) ?? idsOf(items))])];
-  if (!sameData(idsOf(items), all.slice(0, limits.outboxMax)))
-    return `the wrong items are queued for ${dest}`;
-  const isNew = items.length > 0 && (isReleased || old.length === 0);
-  const batches = sent(step, 'Export', 'Deliver').filter((message) => message.dest === dest);
-  const isSent = isNew || (timesOut && !isReleased);
-  if (
-    !sameData(
-      batches.map((message) => message.items),
-      isSent ? [items.slice(0, batch.sent)] : [],
-    )
-  )
-    return `the wrong batches go to ${dest}`;
-  if (items.length === 0)
-    return step.after.outboxes.has(dest) ? 'an empty outbox stays' : undefined;
-  if (
-    batch.sent < 1 ||
-    batch.sent > batchMax ||
-    (isReleased && batch.sent < Math.min(batchMax, items.length))
-  )
-    return `a batch has ${batch.sent} items`;
-  const counted = isNew ? 1 : attempts + Number(timesOut && attemptsMax < Infinity);
-  return batch.attempts === counted && (isNew || batch.sent === inFlight)
-    ? undefined
-    : 'the attempts are miscounted';
+function foreignIn(headers: Fields): unknown {
+  const carried = carriedBy(headers);
+  return carried && [carried.flags, carried.members.filter((one) => !one.startsWith('lockstep='))];
 }
 
-const outboxes: readonly StepProperty[] = [
-  stepProperty<Sender>(
-    'an item stays in its bounded outbox until it is acknowledged or has had all its attempts',
-    has('outboxes'),
-    (step) =>
-      step.world.protocol.nodes
-        .filter((node) => /^(c\d|s\d|store)$/.test(node))
-        .map((dest) => outboxProblem(step, dest))
-        .find((problem) => problem !== undefined) ?? true,
-  ),
-  stepProperty<Tracer>(
-    'an exported span has its start, its duration, and an error exactly if it failed or timed out',
-    (step) => has('active')(step) && typeof ended(step)?.collector === 'string',
-    (step) => {
-      const { id = '', collector, isError, ticks } = ended(step) ?? {};
-      const find = ({ outboxes: all }: Tracer) =>
-        all.get(collector ?? '')?.items.find((span) => span.id === id);
-      const span = find(step.after);
-      if (span === undefined || find(step.before) !== undefined) return true;
-      const start = step.before.active.get(id)?.span.start ?? clocksOf(step).wall;
-      return sameData([span.start, span.ticks, span.isError], [start, ticks, isError]);
-    },
-  ),
-  stepProperty<Partial<Tracer & Collector>>(
-    'exactly the open spans, the undecided traces and the batches have timers',
-    has('outboxes'),
-    ({ after, world, node }) => {
-      const named = (what: string, map?: ReadonlyMap<string, unknown>) =>
-        [...(map?.keys() ?? [])].map((key) => `${what} ${key}`);
-      const timers = [
-        ...named('call', after.active),
-        ...named('decide', after.buffer?.entries),
-        ...named('resend', after.outboxes),
-      ];
-      return sameData(new Set(world.nodes.get(node)?.timers.keys()), new Set(timers));
-    },
-  ),
-  stepProperty(
-    'a collector and the store acknowledge each batch, the store after writing it',
-    (step) => received(step, 'Export') !== undefined && step.world.protocol.clients.length > 0,
-    (step) => {
-      const { source, items = [] } = received(step, 'Export') ?? {};
-      const acks = sent(step, 'Ack').map(({ dest, ids }) => [dest, ids]);
-      return (
-        sameData(acks, [[source, idsOf(items)]]) && (step.node !== storeNode || persistsFirst(step))
-      );
-    },
-  ),
-];
+function ofDelivery({
+  attemptsMax,
+  batchMax,
+  tracesMax,
+  spansMax,
+}: Limits): readonly StepProperty[] {
+  return [
+    durableBeforeSent(),
+    stepProperty<Sender>(
+      'an item leaves its outbox only when it is acknowledged, or is a span that has had its attempts',
+      has('outboxes'),
+      (step) =>
+        [...step.before.outboxes].every(([dest, { items, sent: inFlight, attempts }]) => {
+          const isSpent =
+            step.node !== brokerNode && fired(step, `resend ${dest}`) && attempts >= attemptsMax;
+          const staying = idsOf(step.after.outboxes.get(dest)?.items ?? []);
+          const acknowledged = received(step, 'Ack')?.ids ?? [];
+          return items
+            .slice(isSpent ? inFlight : 0)
+            .every(({ id }) => staying.includes(id) || acknowledged.includes(id));
+        }),
+    ),
+    stepProperty(
+      'a batch has at most `batchMax` spans',
+      (step) => sent(step, 'Export').length > 0,
+      (step) => sent(step, 'Export').every(({ items }) => items.length <= batchMax),
+    ),
+    stepProperty<Store>(
+      'the store has each span that it acknowledges, unless a limit is reached, and has it after a restart',
+      (step) => has('traces')(step) && sent(step, 'Ack').length > 0,
+      (step) => {
+        const { protocol, nodes } = step.world;
+        const { state } = protocol
+          .program(storeNode)
+          .start(storeNode, nodes.get(storeNode)?.records ?? [], new Map());
+        const traces = new Map(oldestFirst((state as Store).traces));
+        const items = received(step, 'Export')?.items ?? [];
+        return items.every(({ traceId, id }) => {
+          const spans = traces.get(traceId) ?? [];
+          return (
+            idsOf(spans).includes(id) ||
+            spans.length >= spansMax ||
+            (items.length > 1 && traces.size >= tracesMax)
+          );
+        });
+      },
+    ),
+  ];
+}
 
-const others: readonly StepProperty[] = [
-  stepProperty<Store>(
-    'the store has the first spans of the newest traces, also after a restart',
-    has('traces'),
-    (step) => {
-      const { tracesMax, spansMax } = settingOf(step.world);
-      const records = (step.world.nodes.get(storeNode)?.records ?? []) as readonly {
-        spans: readonly Span[];
-      }[];
-      const traces = new Map<string, readonly Span[]>();
-      for (const span of records.flatMap((record) => record.spans)) {
-        const known = traces.get(span.traceId) ?? [];
-        if (!idsOf(known).includes(span.id))
-          traces.set(span.traceId, [...known, span].slice(0, spansMax));
-        if (traces.size > tracesMax) traces.delete([...traces.keys()][0] as string);
-      }
-      const batch = received(step, 'Export')?.items;
-      if (batch !== undefined && !sameData(records.at(-1)?.spans, batch))
-        return 'the batch is not written';
-      if (!sameData(oldestFirst(step.after.traces), [...traces])) return false;
-      const { operation, number } = received(step, 'Request') ?? {};
-      if (operation?.type !== 'trace') return true;
-      const found = traces.get(operation.traceId);
-      const [reply] = sent(step, 'Reply');
-      return (
-        reply?.number === number &&
-        sameData(reply?.outcome, { type: 'ok', output: found ? assemble(found) : null })
-      );
-    },
-  ),
-  stepProperty<{ number: number }>(
-    'a client returns exactly the answer to its open request',
-    (step) => received(step, 'Reply') !== undefined,
-    (step) => {
-      const { number, outcome } = received(step, 'Reply') ?? {};
-      return sameData(outcomeIn(step), number === step.before.number ? outcome : undefined);
-    },
-  ),
-  stepProperty<Gateway>(
-    'a change of the ring takes effect, and is stored',
-    (step) => step.node === gatewayNode && step.event.type === 'input' && has('members')(step),
-    ({ event, after, world }) =>
-      event.type === 'input' &&
-      sameData(event.input, { type: 'members', members: after.members }) &&
-      sameData(event.input, world.nodes.get(gatewayNode)?.records.at(-1)),
-  ),
-];
+function bounded({
+  activeMax,
+  outboxMax,
+  attemptsMax,
+  tracesMax,
+  spansMax,
+}: Limits): readonly NodeInvariant[] {
+  return [
+    nodeInvariant<Sender & Partial<Tracer>>(
+      'open spans, outboxes and attempts stay within their limits',
+      (state) => 'outboxes' in state,
+      ({ active, outboxes }) =>
+        (active?.size ?? 0) <= activeMax &&
+        [...outboxes.values()].every(
+          ({ items, attempts }) => items.length <= outboxMax && attempts <= attemptsMax,
+        ),
+    ),
+    nodeInvariant<Store>(
+      'the store stays within its limits',
+      (state) => 'traces' in state,
+      ({ traces }) =>
+        traces.entries.size <= tracesMax &&
+        oldestFirst(traces).every(([, spans]) => spans.length <= spansMax),
+    ),
+  ];
+}
 
-export const stepProperties: readonly StepProperty[] = [...spanProperties, ...outboxes, ...others];
+/** A trace may be evicted, forgotten and buffered again in one step, so an entry is identified by its position. */
+const undecided = ({ buffer }: Collector): readonly string[] =>
+  [...buffer.entries].map(([id, { position }]) => `${id} ${position}`);
 
-const isConsistent = ({ entries, keys }: FifoMap<unknown>): boolean =>
-  entries.size === keys.size &&
-  [...entries].every(([key, { position }]) => keys.get(position) === key);
-
-export const invariants: readonly NodeInvariant[] = [
-  nodeInvariant<Collector>(
-    "a collector's count and indexes match its buffer and cache",
-    (state) => 'buffer' in state,
-    ({ buffer, buffered, decisions }) =>
-      isConsistent(buffer) &&
-      isConsistent(decisions) &&
-      buffered === oldestFirst(buffer).flatMap(([, all]) => all).length,
-  ),
-  nodeInvariant<Store>(
-    "the store's index matches its traces",
-    (state) => 'traces' in state,
-    ({ traces }) => isConsistent(traces),
-  ),
-];
+export function checks(limits: Limits): NodeChecks {
+  const { waitTicks, callTicks, resendTicks } = limits;
+  return {
+    invariants: bounded(limits),
+    stepProperties: [
+      ...ofSpans(limits),
+      ...ofDelivery(limits),
+      timerBounds({
+        decide: [waitTicks, waitTicks],
+        call: [callTicks, callTicks],
+        resend: resendTicks,
+      }),
+    ],
+    timed: [
+      within<Collector>('a trace is decided within `waitTicks` of its first span', {
+        appliesTo: (state) => 'buffer' in state,
+        pending: undecided,
+        ticks: waitTicks,
+      }),
+      within<Tracer>('a span ends within `callTicks`', {
+        appliesTo: (state) => 'active' in state,
+        pending: ({ active }) => active.keys(),
+        ticks: callTicks,
+      }),
+    ],
+  };
+}

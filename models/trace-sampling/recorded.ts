@@ -7,4 +7,21 @@ export const recorded = {
     "MCSamplingHistory.cfg": [3060, 25799, 14],
     "MCSamplingHistoryTwoCollectors.cfg": [731, 5549, 14],
   },
+  costs: {
+    "messagesPerOperation": 8.81,
+    "messagesPerOperationWithFault": 11.7,
+    "bytesPerOperation": 1550,
+    "bytesPerOperationWithFault": 2020,
+    "messagesPerTickInOutage": 1.58,
+  },
+  mutants: {
+    "the policy is evaluated again for a late span": 1,
+    "spans go to collectors without regard to their trace": 1,
+    "a service picks the collector from its own, stale ring": 1,
+    "an evicted trace is dropped without a decision": 25,
+    "the context is lost in the queue": 1,
+    "a service ignores the sampled flag": 2,
+    "the tree is built from the start times": 1,
+    "a trace ID of zeros is accepted": 1,
+  },
 };

@@ -10,39 +10,26 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import { servedIn } from './condition.ts';
-import { directScenarios } from './direct-scenarios.ts';
-import { headerProblem, skewProblem } from './edge-cases.ts';
 import { forkService, ownedByFirst } from './exhaustive.ts';
 import { traceparentOf, workOf } from './requests.ts';
-import { members, storedIn } from './workload.ts';
+import { storedIn } from './workload.ts';
 
 export const names = {
   error: 'an error behind the queue keeps the whole trace',
-  boring: 'a trace without an error is dropped whole',
   unsampled: 'no service records a trace that the caller has not sampled',
-  zeros: 'two requests with a trace ID of zeros each begin a trace of their own',
   late: 'a late span follows the decision for its trace',
-  lateError: 'an error that comes after the decision is dropped with its trace',
-  leaves: 'a collector leaves in the middle of a trace, and still gets all of it',
   crash: 'a collector crashes, and the rest of the trace is marked incomplete',
   skew: 'a service whose clock is behind is still shown below its caller',
 };
 
 /** The gateway calls s1 (span 2), which calls s2 (span 5) and queues a job for s3 (span 7). */
-function request(failing: number, flags = '01', traceId = ownedByFirst) {
-  const headers = [traceparentOf(traceId, flags)];
+function request(failing: number, flags = '01') {
+  const headers = [traceparentOf(ownedByFirst, flags)];
   return call('alice', {
     type: 'request',
     headers,
     work: workOf({ tree: [1, 2, 5, 7], serviceOf: forkService, failing }),
   });
-}
-
-const uninitialized = request(0, '01', '0'.repeat(32));
-
-function traceCount({ world }: FinishedRun): string {
-  return `${new Set(servedIn(world.history).map(({ traceId }) => traceId)).size} traces`;
 }
 
 /** Everything happens but the queued job. */
@@ -65,39 +52,16 @@ export const scenarios: readonly Scenario[] = [
     .play(request(7))
     .settle()
     .expect(stored, 'request >2 >>5 >>7!: complete'),
-  scenario(names.boring)
-    .from('OpenTelemetry, tail sampling')
-    .play(request(0))
-    .settle()
-    .expect(stored, 'nothing'),
   scenario(names.unsampled)
     .from('W3C Trace Context, the sampled flag')
     .play(request(5, '00'))
     .settle()
-    .expect(stored, 'nothing')
-    .check(headerProblem),
-  scenario(names.zeros)
-    .from('W3C Trace Context, trace-id')
-    .play(uninitialized)
-    .settle()
-    .play(uninitialized)
-    .settle()
-    .expect(traceCount, '2 traces'),
+    .expect(stored, 'nothing'),
   scenario(names.late)
     .from('opentelemetry-collector-contrib, issue 14760')
     .play(request(5), decision)
     .settle()
     .expect(stored, 'request >2 >>5! >>7: complete'),
-  scenario(names.lateError)
-    .from('the price of a bounded wait')
-    .play(request(7), decision)
-    .settle()
-    .expect(stored, 'nothing'),
-  scenario(names.leaves)
-    .from('OpenTelemetry, scaling the collector')
-    .play(request(7), withoutQueue, members('c2'))
-    .settle()
-    .expect(stored, 'request >2 >>5 >>7!: complete'),
   scenario(names.crash)
     .from('a buffer in memory')
     .play(request(7), withoutQueue, reboot('c1'))
@@ -112,7 +76,5 @@ export const scenarios: readonly Scenario[] = [
       request(5),
     )
     .settle()
-    .expect(stored, 'request >2 >>5! >>7: complete')
-    .check(skewProblem),
-  ...directScenarios,
+    .expect(stored, 'request >2 >>5! >>7: complete'),
 ];

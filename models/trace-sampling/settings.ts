@@ -1,8 +1,7 @@
 /** The clusters of random histories. Every option varies. */
-import { defineSettings, nodeNames, type Protocol, type World } from 'lockstep/model';
+import { defineSettings, nodeNames, type Protocol, setupOf, withSetup } from 'lockstep/model';
 import type { Limits } from '../../impl/trace-sampling/message.ts';
 import { defaultLimits, traceSampling } from '../../impl/trace-sampling/trace-sampling.ts';
-import { timedFor } from './timed.ts';
 
 export const clients = ['alice', 'bob'];
 
@@ -13,13 +12,10 @@ export interface Setting extends Limits {
 
 export const fixed: Setting = { ...defaultLimits, services: 3, collectors: 2 };
 
-export function clusterOf({ services, collectors, ...limits }: Setting): Protocol {
-  return traceSampling({
-    ...limits,
-    services: nodeNames('s', services),
-    collectors: nodeNames('c', collectors),
-    clients,
-  });
+export function clusterOf(setting: Setting): Protocol {
+  const services = nodeNames('s', setting.services);
+  const collectors = nodeNames('c', setting.collectors);
+  return withSetup(traceSampling({ ...setting, services, collectors, clients }), setting);
 }
 
 export const settings = defineSettings({
@@ -59,7 +55,6 @@ export const settings = defineSettings({
       .map(({ memory, ...rest }): Setting => ({ ...memory, ...rest })),
   scope: (setting) => ({
     protocol: clusterOf(setting),
-    timed: timedFor(setting),
     constants: {
       BufferMax: setting.bufferMax,
       CacheMax: setting.cacheMax,
@@ -70,14 +65,4 @@ export const settings = defineSettings({
   histories: 80,
 });
 
-const ofProtocol = new WeakMap<Protocol, Setting>();
-
-/** Lets `settingOf` find the setting of a scope that draws none. */
-export function registered(protocol: Protocol, setting: Setting): Protocol {
-  ofProtocol.set(protocol, setting);
-  return protocol;
-}
-
-export function settingOf(world: World): Setting {
-  return settings.of(world) ?? ofProtocol.get(world.protocol) ?? fixed;
-}
+export const settingOf = setupOf<Setting>;

@@ -2,7 +2,7 @@
  * The soak: requests never end, and collectors join and leave all the time. Each client reads its older traces back. Without a
  * fault, the store must have exactly the traces that the policies ask for, and each of them whole.
  */
-import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
+import { defineSoak, nodeNames, type SoakClientView, withSetup } from 'lockstep/model';
 import {
   brokerNode,
   type Operation,
@@ -11,10 +11,8 @@ import {
   type Trace,
 } from '../../impl/trace-sampling/message.ts';
 import { defaultLimits, traceSampling } from '../../impl/trace-sampling/trace-sampling.ts';
-
 import { allOf, isInShare, traceIdFor, trees, workOf } from './requests.ts';
 import { clusterOf, fixed, type Setting } from './settings.ts';
-import { timedFor } from './timed.ts';
 import { headersFor, members } from './workload.ts';
 
 /** A message takes at most a tick, and a request goes down and up three hops. */
@@ -108,12 +106,6 @@ function load(view: SoakClientView<Setting, Memory>): Operation {
   return { type: 'request', headers: headersFor(traceIdFor(sequence), random.below(7)), work };
 }
 
-/** The request; at most three jobs of up to three messages; and four spans, each sent and acknowledged twice. */
-const messagesPerRequest = 2 + 3 * 3 + 4 * 4;
-
-/** A message has at most one span, or three pieces of work with their headers. Batches only share an envelope. */
-const messageBytes = 600;
-
 export const soak = defineSoak({
   draw: (fc) =>
     fc
@@ -131,7 +123,6 @@ export const soak = defineSoak({
     problems: [],
   }),
   cluster: clusterOf,
-  timed: timedFor,
   // These need the clocks and timers of a simulated world, and replay checks them.
   stepProperties: [],
   condition: true,
@@ -154,7 +145,7 @@ export const soak = defineSoak({
   ticks: 2 * drainTicks,
   runs: 6,
   stress: {
-    build: traceSampling,
+    build: (options, setting) => withSetup(traceSampling(options), setting),
     waived: {
       'odd names': 'a collector whose name does not fit into tracestate is refused at the start',
     },
@@ -165,14 +156,6 @@ export const soak = defineSoak({
     recoveryTicks: 2 * limits.callTicks + requestTicks + 2 * thinkTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    // Half of the operations read a trace.
-    messagesPerOperation: (messagesPerRequest + 2) / 2,
-    messagesPerOperationWithFault: ({ attemptsMax }) =>
-      (messagesPerRequest + 2 + 4 * attemptsMax) / 2,
-    bytesPerOperation: (messagesPerRequest * messageBytes) / 2,
-    bytesPerOperationWithFault: messagesPerRequest * messageBytes,
-    // Two clients, whose requests take at least a pause and two messages.
-    messagesPerTickInOutage: messagesPerRequest,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

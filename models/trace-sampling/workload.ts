@@ -25,7 +25,7 @@ const at = <T>(items: readonly T[], index: number): T => items[index % items.len
 export const members = (...names: readonly string[]): Event =>
   input(gatewayNode, { type: 'members', members: names });
 
-/** No context, valid ones of all kinds, and an invalid one. A caller may also name a collector. */
+/** No context, valid ones of all kinds, and invalid ones. A caller may also name a collector. */
 export function headersFor(traceId: string, kind: number): Fields {
   const state: Fields = [
     ['tracestate', 'shop=1 , lockstep=c1'],
@@ -39,6 +39,8 @@ export function headersFor(traceId: string, kind: number): Fields {
     [traceparentOf(traceId, '02'), ...state],
     [['traceparent', `ff-${traceId}-${remoteParent}-01`], ...state],
     [traceparentOf(traceId, '01'), ...state],
+    [traceparentOf('0'.repeat(32), '01')],
+    [['traceparent', `00-${traceId}-${'0'.repeat(16)}-01`]],
   ];
   return at(kinds, kind);
 }

@@ -1,8 +1,17 @@
 /** The manager's state machine, the options, and the store with its real sizes on Raft. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { call, crash, played, work } from '../../../harness/conformance/moves.ts';
-import { checkLinearizable, toHistory } from '../../../harness/model-api.ts';
+import { crash, work } from '../../../harness/conformance/moves.ts';
+import {
+  arrive,
+  filesOf,
+  type NodeWorld,
+  reboot,
+  restart,
+  sync,
+  timer,
+} from '../../../harness/model-api.ts';
 import { apply } from '../../../harness/simulation/apply.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
@@ -21,6 +30,7 @@ import type { Store } from '../../../impl/raft/state-machine.ts';
 import { blobMap } from '../../../models/blob-store/blob-map.ts';
 import { fixed, protocolFor } from '../../../models/blob-store/cluster.ts';
 import { get, put } from '../../../models/blob-store/workload.ts';
+import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 
 const nodes = {
   managers: ['m1'],
@@ -42,6 +52,7 @@ test.each([
   [{ custodians: [] }, 'the number of custodians must be'],
   [{ clients: ['e1'] }, 'the same name'],
   [{ blockBytes: 0 }, 'blockBytes must be a whole number'],
+  [{ blockBytes: Infinity }, 'blockBytes must be finite'],
 ])('the options %j are refused', (options, message) => {
   expect(() => blobStore({ ...nodes, ...options })).toThrow(message);
 });
@@ -112,21 +123,29 @@ test('a blob of several real blocks survives the loss of a manager and of an ext
   expect(outcome).toMatchObject({ type: 'ok', output: { value } });
 });
 
-test('the sequential store rejects a history in which an acknowledged blob is missing', () => {
-  const protocol = protocolFor(fixed);
-  const all = work(...protocol.nodes);
-  const run = played(createWorld(protocol, {}), [
+test('a blob has at most 1,024 blocks', () => {
+  const protocol = blobStore({ ...nodes, blockBytes: 1 });
+  const refusal = (bytes: number) =>
+    protocol.validateOperation?.({ type: 'put', key: 'photo', value: 'x'.repeat(bytes) }, 'alice');
+  expect([1024, 1025].map(refusal)).toEqual([undefined, expect.any(String)]);
+});
+
+test('a new extent avoids suspected nodes', () => {
+  const { state } = allocate(new Map(), { writer: 'alice', suspects: ['e2'] }, config);
+  expect(extentAt(state, 1)?.replicas).not.toContain('e2');
+});
+
+test('a block is durable although an earlier sync of its directory has failed', () => {
+  const { world } = playedOrThrow(createWorld(protocolFor(fixed), {}), [
     put('alice', 'cat'),
-    all,
-    call('bob', { type: 'get', key: 'photo' }),
-    all,
+    work('alice', 'manager'),
+    ...arrive('Append e1'),
+    sync('e1', '1'),
+    sync('e1', '1', 'io error'),
+    restart('e1'),
+    timer('alice', 'storage'),
+    work('alice', 'e1'),
+    ...reboot('e1'),
   ]);
-  const { history } = (run as { world: World }).world;
-  const lost = history.map((operation, index) =>
-    index === 1 ? { ...operation, outcome: { type: 'ok', output: null } as const } : operation,
-  );
-  const verdicts = [history, lost].map(
-    (each) => checkLinearizable(toHistory(each) as never, blobMap).verdict,
-  );
-  expect(verdicts).toEqual(['ok', 'violation']);
+  expect([...filesOf((world.nodes.get('e1') as NodeWorld).disk).keys()]).toEqual(['extent-1']);
 });

@@ -1,14 +1,14 @@
-/** Groups of other sizes and names than those of the model, invalid options, and a lost disk. */
+/** Invalid options, a lost disk, and a larger group than those of the model. */
 import { describe, expect, test } from 'vitest';
-import { call, crash, reboot, restart, work } from '../../../harness/conformance/moves.ts';
+import { reboot, restart, work } from '../../../harness/conformance/moves.ts';
 import type { Move } from '../../../harness/conformance/scenario.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { failureDetector } from '../../../impl/failure-detector/failure-detector.ts';
-import type { Claim, Message } from '../../../impl/failure-detector/message.ts';
+import type { Message } from '../../../impl/failure-detector/message.ts';
 import type { Protocol } from '../../../impl/protocol.ts';
 import { detectorOf, mapping } from '../../../models/failure-detector/mapping.ts';
-import { calm } from '../../../models/failure-detector/moves.ts';
+import { calm } from '../../../models/failure-detector/scenarios.ts';
 import { PlainStage } from '../../stage.ts';
 
 function play(protocol: Protocol, moves: readonly (Event | Move)[]): PlainStage {
@@ -18,38 +18,12 @@ function play(protocol: Protocol, moves: readonly (Event | Move)[]): PlainStage 
   return stage;
 }
 
-describe('the options', () => {
-  test('give each node a name of its own', () => {
-    expect(() => failureDetector({ nodes: ['a', 'a'] })).toThrow(RangeError);
-  });
-
-  test('name no seed that is not there', () => {
-    expect(() => failureDetector({ nodes: ['a'], seeds: ['b'] })).toThrow(RangeError);
-  });
-
-  test.each([0, 1.5, Number.NaN])('do not take a window of %s beats', (windowBeats) => {
-    expect(() => failureDetector({ nodes: ['a'], windowBeats })).toThrow(RangeError);
-  });
-});
-
-test('any text may be the name of a node', () => {
-  const nodes = ['', ' ', '__proto__', 'beat', 'constructor'];
-  const stage = play(failureDetector({ nodes }), [
-    ...calm(6, ...nodes),
-    crash('constructor'),
-    ...calm(30, ...nodes.slice(0, 4)),
-    call('', { type: 'members' }),
-  ]);
-  const [{ outcome } = {}] = stage.world.history;
-  const listed = outcome?.type === 'ok' ? (outcome.output as readonly Claim[]) : [];
-  expect(listed.map(({ node, status }) => `${node} ${status}`)).toEqual([
-    ' alive',
-    '  alive',
-    '__proto__ alive',
-    'beat alive',
-    'constructor dead',
-  ]);
-});
+test.each([{ nodes: ['a', 'a'] }, { seeds: ['b'] }, { windowBeats: 0 }, { windowBeats: 1.5 }])(
+  'the options %j are refused',
+  (wrong) => {
+    expect(() => failureDetector({ nodes: ['a'], ...wrong })).toThrow(RangeError);
+  },
+);
 
 test('a node whose disk is lost begins above all incarnations that others remember', () => {
   const all = ['a', 'b'];

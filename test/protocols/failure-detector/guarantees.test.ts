@@ -13,7 +13,7 @@ import type { Protocol } from '../../../impl/protocol.ts';
 import { detectorGuarantees } from '../../../models/failure-detector/condition.ts';
 import { detectorOf, mapping } from '../../../models/failure-detector/mapping.ts';
 import { model } from '../../../models/failure-detector/model.ts';
-import { calm } from '../../../models/failure-detector/moves.ts';
+import { calm } from '../../../models/failure-detector/scenarios.ts';
 import { brokenByChance } from '../../generated-history.ts';
 import { PlainStage } from '../../stage.ts';
 

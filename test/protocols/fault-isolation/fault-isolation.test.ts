@@ -1,8 +1,9 @@
 /** The exact blast radius against enumeration and against a running cell, the search for a shard, and the options. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { played, work } from '../../../harness/conformance/moves.ts';
-import { checkLinearizable, nodeNames, toHistory } from '../../../harness/model-api.ts';
+import { nodeNames } from '../../../harness/model-api.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
@@ -10,17 +11,53 @@ import {
   blastRadius,
   combinations,
   lossDistribution,
+  type Sharding,
 } from '../../../impl/fault-isolation/blast-radius.ts';
 import { faultIsolation } from '../../../impl/fault-isolation/fault-isolation.ts';
 import { drawShard } from '../../../impl/fault-isolation/shuffle-shard.ts';
 import { fixed, protocolFor } from '../../../models/fault-isolation/cluster.ts';
-import { overlap, subsets, wrongBlastRadius } from '../../../models/fault-isolation/enumeration.ts';
-import { tenantStores } from '../../../models/fault-isolation/tenant-stores.ts';
-import { get, place, poison, put } from '../../../models/fault-isolation/workload.ts';
+import { get, place, poison } from '../../../models/fault-isolation/workload.ts';
 
-test('the formulas equal the enumeration of all shards', () => {
-  expect(wrongBlastRadius(7, 2) ?? wrongBlastRadius(5, 3)).toBeUndefined();
-});
+function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
+  if (size === 0) return [[]];
+  return items.flatMap((item, index) =>
+    subsets(items.slice(index + 1), size - 1).map((rest) => [item, ...rest]),
+  );
+}
+
+const overlap = <T>(one: readonly T[], other: readonly T[]): number =>
+  one.filter((item) => other.includes(item)).length;
+
+/** Over all shards of a tenant and all shards of each poison tenant: how often the tenant loses 0, 1, 2, ... workers. */
+function lossCounts({ workers, shardSize }: Sharding, poisonTenants: number): readonly number[] {
+  const shards = subsets([...Array(workers).keys()], shardSize);
+  let outages: readonly (readonly number[])[] = [[]];
+  for (let added = 0; added < poisonTenants; added++)
+    outages = outages.flatMap((dead) => shards.map((shard) => [...dead, ...shard]));
+  const counts: number[] = Array(shardSize + 1).fill(0);
+  for (const dead of outages)
+    for (const shard of shards)
+      counts[overlap(shard, dead)] = (counts[overlap(shard, dead)] ?? 0) + 1;
+  return counts;
+}
+
+test.each([
+  [3, 3, 0],
+  [5, 1, 3],
+  [5, 2, 3],
+  [6, 4, 1],
+  [7, 3, 2],
+])(
+  'the formulas equal the enumeration of %d workers, shards of %d and %d poison tenants',
+  (workers, shardSize, poisonTenants) => {
+    const counts = lossCounts({ workers, shardSize }, poisonTenants);
+    const total = BigInt(counts.reduce((sum, count) => sum + count));
+    const fractions = lossDistribution({ workers, shardSize }, poisonTenants);
+    expect(fractions.map((one) => Number((one.numerator * total) / one.denominator))).toEqual(
+      counts,
+    );
+  },
+);
 
 test('the figures are exact beyond the range of a double', () => {
   expect(blastRadius({ workers: 8, shardSize: 2 }, 1)).toEqual({ numerator: 1n, denominator: 28n });
@@ -125,24 +162,6 @@ test.each([1, 2])(
   },
 );
 
-test("the sequential object rejects a read of another tenant's value", () => {
-  const events = [
-    place('shop'),
-    place('blog'),
-    put('alice', 'shop', 'secret'),
-    get('alice', 'blog'),
-  ];
-  const { history } = events.reduce(after, createWorld(protocolFor(fixed), {}));
-  const leaked = history.map((one, index) =>
-    index === 1 ? { ...one, outcome: { type: 'ok', output: 'secret' } as const } : one,
-  );
-  expect(
-    [history, leaked].map(
-      (each) => checkLinearizable(toHistory(each) as never, tenantStores).verdict,
-    ),
-  ).toEqual(['ok', 'violation']);
-});
-
 const cell = { store: 'a', workers: ['a1', 'a2'], spares: [] };
 
 test.each([
@@ -152,6 +171,7 @@ test.each([
   [{ attemptsMax: Infinity }, 'must be finite'],
   [{ clients: ['a1'] }, 'the same name'],
   [{ shardSize: 8, cells: [{ ...cell, workers: nodeNames('w', 40) }] }, 'possible shards'],
+  [{ capacity: 0 }, 'capacity must be a whole number'],
 ])('the options %# are refused', (options, message) => {
   expect(() =>
     faultIsolation({

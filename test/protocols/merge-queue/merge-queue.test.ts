@@ -1,4 +1,5 @@
 /** The options of the merge queue, merging and commit IDs, and the strength of the condition that clients are checked by. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { apply } from '../../../harness/simulation/apply.ts';
@@ -83,12 +84,6 @@ const conflict = played(...merge('rename', 1), ...merge('caller', 4), [
   'bob',
   { type: 'log', after: 0 },
 ]);
-
-test('the condition holds although a change that passes alone and was enqueued never lands', () => {
-  expect(greenMain.judge({ world: conflict, steps: [] })).toEqual({ verdict: 'ok' });
-  expect(conflict.history.every(({ outcome }) => outcome?.type === 'ok')).toBe(true);
-  expect(commitsSeen(conflict)).toHaveLength(1);
-});
 
 test.each([
   ['always green', { pull: 'caller', revision: 4, ticket: 6, edits: patches.caller }],

@@ -2,9 +2,29 @@
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { compare } from '../../../impl/progressive-rollout/canary.ts';
+import {
+  type CanaryOptions,
+  type Counts,
+  compare,
+  type Verdict,
+} from '../../../impl/progressive-rollout/canary.ts';
 import { bucketOf } from '../../../impl/progressive-rollout/flag.ts';
-import { textbookVerdict } from '../../../models/progressive-rollout/canary-scenarios.ts';
+
+/** The textbook's z-test. Undefined if the difference is so close to the margin that rounding decides. */
+function textbookVerdict(
+  canary: Counts,
+  baseline: Counts,
+  options: CanaryOptions,
+): Verdict | undefined {
+  const { pagesMin, marginPercent, z } = options;
+  if (Math.min(canary.served, baseline.served) < pagesMin) return 'inconclusive';
+  const difference = canary.failed / canary.served - baseline.failed / baseline.served;
+  const rate = (canary.failed + baseline.failed) / (canary.served + baseline.served);
+  const score =
+    difference / Math.sqrt(rate * (1 - rate) * (1 / canary.served + 1 / baseline.served));
+  if (Math.abs(100 * difference - marginPercent) < 1e-9) return undefined;
+  return 100 * difference > marginPercent && score >= z ? 'fail' : 'pass';
+}
 
 const counts = fc
   .integer({ min: 1, max: 300 })

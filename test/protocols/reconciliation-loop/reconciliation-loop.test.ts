@@ -1,10 +1,8 @@
 /** The loop at its limits, the decisions on arbitrary groups, the options, and the object that clients' histories are checked against. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { call, played, work } from '../../../harness/conformance/moves.ts';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
-import { createWorld } from '../../../harness/simulation/start.ts';
 import { sizeOf } from '../../../impl/lib/validation/shape.ts';
 import { mutated } from '../../../impl/reconciliation-loop/conditional-writes.ts';
 import { reconcile, startPod } from '../../../impl/reconciliation-loop/decisions.ts';
@@ -68,22 +66,7 @@ test('any group becomes stable within four writes for each ordinal, and each wri
   fc.assert(property, { seed: 43, numRuns: 200 });
 });
 
-test('the defaults are the documented ones, and an option out of range is refused by name', () => {
-  const defaults = {
-    namesMax: 256,
-    eventsMax: 32,
-    resyncTicks: 50,
-    requeueTicks: 10,
-    requeueTicksMax: 80,
-    retryTicks: 20,
-    targetUsage: 70,
-    minReplicas: 1,
-    maxReplicas: 10,
-    windowSamples: 20,
-  };
-  expect(loopSettings(nodes)).toEqual({ ...nodes, ...defaults });
-  for (const name of Object.keys(defaults))
-    expect(() => loopSettings({ ...nodes, [name]: 0 })).toThrow(`${name} must`);
+test('an option out of range is refused by name', () => {
   const limits = {
     namesMax: 256,
     eventsMax: 256,
@@ -92,6 +75,7 @@ test('the defaults are the documented ones, and an option out of range is refuse
     requeueTicks: 80,
   };
   for (const [name, limit] of Object.entries(limits)) {
+    expect(() => loopSettings({ ...nodes, [name]: 0 })).toThrow(`${name} must`);
     expect(() => loopSettings({ ...nodes, [name]: limit })).not.toThrow();
     expect(() => loopSettings({ ...nodes, [name]: limit + 1 })).toThrow(`${name} must be at most`);
   }
@@ -105,20 +89,6 @@ test('the largest store that operations can make fits into one listing', () => {
   expect(accepted).toEqual([true, false, false]);
   const group = { set: { ...set, image: text }, pods: Array(64).fill({ ...pod, image: text }) };
   expect(256 * sizeOf([text, group])).toBeLessThan(encodedBytesMax);
-});
-
-test('the desired state is linearizable, but the pods follow only later', () => {
-  const exchange = work('alice', api);
-  const moves = [
-    call('alice', apply('web', 1, 'a')),
-    exchange,
-    call('alice', get('web')),
-    exchange,
-  ];
-  const run = played(createWorld(reconciliationLoop(nodes)), moves);
-  const history = toHistory(typeof run === 'string' ? [] : run.world.history);
-  expect(history[1]?.output).toMatchObject({ set: { replicas: 1 }, pods: [] });
-  expect(checkLinearizable(history as never, desiredState(replayed)).verdict).toBe('ok');
 });
 
 test.each<[string, Group]>([

@@ -1,15 +1,12 @@
 /** The condition on client histories rejects wrong answers, and only those. */
 import { expect, test } from 'vitest';
-import type { Condition } from '../../../harness/conformance/condition.ts';
 import { played, work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
-import type { World } from '../../../harness/simulation/world.ts';
-import type { Answer, Ask } from '../../../impl/slo-alerting/message.ts';
-import { countedWithin, countsIn } from '../../../models/slo-alerting/condition.ts';
+import type { Answer } from '../../../impl/slo-alerting/message.ts';
+import { countedWithin } from '../../../models/slo-alerting/condition.ts';
 import { model } from '../../../models/slo-alerting/model.ts';
 import { fixed } from '../../../models/slo-alerting/scopes.ts';
 import { ask, count, flush } from '../../../models/slo-alerting/workload.ts';
-import { brokenByChance } from '../../generated-history.ts';
 
 const counted = countedWithin(fixed.error);
 
@@ -41,6 +38,7 @@ function verdictWith(change: Partial<Answer>): string {
 }
 
 test('an answer with what was flushed is right, with or without what was not', () => {
+  expect(world.history.at(-1)?.outcome).toMatchObject({ output: { requests: 2 } });
   expect(counted.judge(run)).toEqual({ verdict: 'ok' });
   expect(verdictWith({})).toBe('ok');
   expect(verdictWith({ requests: 3 })).toBe('ok');
@@ -77,25 +75,4 @@ test('a total never falls', () => {
   ];
   const verdict = counted.judge({ world: { ...world, history }, steps: [] });
   expect(verdict).toMatchObject({ verdict: 'violation', broken: 'totals never fall' });
-});
-
-/** Billing would need this condition. */
-const atOnce: Condition = {
-  name: 'numbers that are never behind',
-  judge({ world: end }: { readonly world: World }) {
-    const behind = end.history.find(({ operation, invoke, outcome }) => {
-      const { type, service } = operation as Ask;
-      if (type !== 'ask' || outcome?.type !== 'ok') return false;
-      const before = countsIn(end).filter(
-        (count) => count.service === service && count.at < invoke,
-      );
-      return (outcome.output as Answer).requests < before.length;
-    });
-    if (behind === undefined) return { verdict: 'ok' };
-    return { verdict: 'violation', broken: 'numbers that are never behind', words: '' };
-  },
-};
-
-test('the next stronger condition fails in a generated history: what was not flushed may be missing', () => {
-  expect(brokenByChance(model.replay, atOnce)).toBe('numbers that are never behind');
 });

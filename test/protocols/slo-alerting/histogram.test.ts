@@ -18,7 +18,7 @@ const share = fc.double({ min: 0, max: 1, noNaN: true });
 const histogramOf = (times: readonly number[], of: number): Histogram =>
   times.reduce<Histogram>((sum, one) => merged(sum, [[bucketOf(one, of), 1]]), []);
 
-test.prop([hosts, error, share])(
+test.prop([hosts, error, share], { seed: 1 })(
   'a quantile of many hosts is that of all their requests, within the relative error',
   (times, of, part) => {
     const all = times.flat().sort((a, b) => a - b);
@@ -33,7 +33,7 @@ test.prop([hosts, error, share])(
   },
 );
 
-test.prop([hosts, error])(
+test.prop([hosts, error], { seed: 1 })(
   'it does not matter in which order histograms are merged',
   (times, of) => {
     const parts = times.map((one) => histogramOf(one, of));

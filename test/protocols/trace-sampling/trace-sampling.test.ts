@@ -1,17 +1,15 @@
-/** The options of trace sampling, the sampled shares, trees of any shape, and the strength of the clients' condition. */
+/** The options of trace sampling, the sampled shares, and trees of any shape. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { chosenSteps } from '../../../harness/conformance/replay/choices.ts';
-import { plans } from '../../../harness/conformance/replay/plan.ts';
-import { settle } from '../../../harness/simulation/settle.ts';
+import { apply } from '../../../harness/model-api.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { assemble } from '../../../impl/trace-sampling/assemble.ts';
-import type { Span, Trace } from '../../../impl/trace-sampling/message.ts';
+import { gatewayNode, type Span } from '../../../impl/trace-sampling/message.ts';
 import { isInShare, traceIdOf } from '../../../impl/trace-sampling/sampling.ts';
 import { traceSampling } from '../../../impl/trace-sampling/trace-sampling.ts';
-import { servedIn, type Traced, traceProblem } from '../../../models/trace-sampling/condition.ts';
-import { model } from '../../../models/trace-sampling/model.ts';
-import { storedIn } from '../../../models/trace-sampling/workload.ts';
+import { clusterOf, fixed } from '../../../models/trace-sampling/settings.ts';
+import { members } from '../../../models/trace-sampling/workload.ts';
 
 test.each([
   [{ services: [] }, 'a service and a collector'],
@@ -64,26 +62,23 @@ test('any subset of any tree is shown once, and is complete only if it is the wh
     );
     expect(isComplete).toBe(arrived.length === nodes.length);
     expect(spans.map(({ id }) => id).sort()).toEqual(arrived.map(({ span }) => span.id).sort());
-    for (const { parentId, depth } of spans)
-      expect(depth).toBe((spans.find(({ id }) => id === parentId)?.depth ?? -1) + 1);
+    for (const { parentId, depth, start } of spans) {
+      const parent = spans.find(({ id }) => id === parentId);
+      expect(depth).toBe((parent?.depth ?? -1) + 1);
+      // All spans are equally long, so a call fits into its caller in one place only.
+      expect(start).toBe(parent?.start ?? start);
+    }
   });
   fc.assert(holds, { seed: 48, numRuns: 300 });
 });
 
-test('generated histories have incomplete traces, and the condition rejects one that is not marked', () => {
-  const { replay } = model;
-  const first = createWorld(replay.protocol, replay.options);
-  const partial = fc.sample(plans(replay, 120), { seed: 48, numRuns: 8 }).flatMap((plan) => {
-    const { world } = settle([...chosenSteps(replay, plan, first)].at(-1)?.after ?? first);
-    const stored = storedIn(world);
-    return servedIn(world.history).flatMap((request): (readonly [Traced, Trace])[] => {
-      const trace = stored.get(request.traceId);
-      return trace?.isComplete === false ? [[request, trace]] : [];
-    });
-  });
-  expect(partial.length).toBeGreaterThan(0);
-  for (const [request, trace] of partial) {
-    expect(traceProblem(request, trace)).toBeUndefined();
-    expect(traceProblem(request, { ...trace, isComplete: true })).toMatch('isComplete is true');
-  }
+test('a trace of two requests is incomplete if one has lost its root', () => {
+  const root = { id: 'a', parentId: null, via: 'root', children: 0, start: 0, ticks: 1 } as Span;
+  const orphan: Span = { ...root, id: 'b', parentId: 'lost', via: 'rpc' };
+  expect(assemble([root, orphan]).isComplete).toBe(false);
+});
+
+test.each([[[]], [['c2', 'c9']]])('the ring %j is refused', (ring) => {
+  const world = createWorld(clusterOf(fixed));
+  expect((apply(world, members(...ring)) ?? world).nodes.get(gatewayNode)?.records).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** What a model may add for the study site: a picture of the state, short labels, and charts. No check reads them. */
-import type { World } from '../simulation/world.ts';
+import type { RecordedOperation, World } from '../simulation/world.ts';
 
 /** A small box with a short text. */
 export interface Cell {
@@ -33,6 +33,8 @@ export type Widget = { readonly title: string } & (
   /** Half-open spans on one axis of numbers: sequence numbers, key ranges or times. */
   | {
       readonly kind: 'window';
+      /** The place of a vertical line, such as the present time. */
+      readonly mark?: number;
       readonly rows: readonly (Omit<Row, 'cells'> & {
         readonly spans: readonly (Cell & { readonly from: number; readonly to: number })[];
       })[];
@@ -88,8 +90,8 @@ export interface Lesson {
   readonly messageText?: (message: never, world: World) => string | undefined;
   /** A short text for an operation, such as `x=1`. Default: all its fields. */
   readonly operationText?: (operation: never) => string | undefined;
-  /** The same for an output other than null. */
+  /** The same for its output. */
   readonly outputText?: (output: never, operation: never) => string | undefined;
-  /** Once a check has failed: the operations that contradict each other, as indices into the history. An `object` needs none. */
-  readonly conflict?: (world: World) => readonly number[];
+  /** Whether an operation contradicts one that returned before it began. Asked only once a `condition` has failed. */
+  readonly contradicts?: (later: RecordedOperation, earlier: RecordedOperation) => boolean;
 }

@@ -1,5 +1,5 @@
 /** What the pictures of the study site share: finding the nodes of a kind, and short texts for cells. */
-import type { Cell, NodeId, World } from 'lockstep/model';
+import type { Cell, NodeId, RecordedOperation, World } from 'lockstep/model';
 import { restartState } from './recovered-state.ts';
 
 /** A node in a picture. For one that is down, `state` is what it would restart with. */
@@ -42,6 +42,11 @@ export function valueText(value: unknown): string {
 
 /** The cell of a list of names or values. */
 export const listCell = (items: readonly string[]): Cell => ({ text: items.join(' ') || '–' });
+
+/** An operation that has succeeded, with its output. */
+export function withOutput<Operation, Output>({ operation, outcome }: RecordedOperation) {
+  return { ...(operation as Operation), output: (outcome as { readonly output: Output }).output };
+}
 
 interface KeyOperation {
   readonly type: string;

@@ -114,9 +114,11 @@ function queueView({ rows }: Of<'queue'>, isNew: IsNew): Markup {
   })}</tbody></table>`;
 }
 
-function windowView({ rows }: Of<'window'>): Markup {
+function windowView({ rows, mark }: Of<'window'>): Markup {
   const bounds = rows.flatMap(({ spans }) => spans.flatMap(({ from, to }) => [from, to]));
   if (rows.length === 0) return nothing;
+  // Round bounds keep the axis still while the mark moves.
+  if (mark !== undefined) bounds.push(10 * Math.floor(Math.min(mark, ...bounds) / 10), 10 * Math.ceil(Math.max(mark, ...bounds) / 10));
   const [low, high] = bounds.length === 0 ? [0, 0] : [Math.min(...bounds), Math.max(...bounds)];
   const percent = (length: number): string => `${((100 * length) / (high - low || 1)).toFixed(2)}%`;
   return markup`<table><tbody>${rows.map((row) => {
@@ -133,7 +135,7 @@ function windowView({ rows }: Of<'window'>): Markup {
         `left:${percent(span.from - low)};width:${percent(span.to - span.from)};--track:${track}`,
       );
     });
-    return markup`<tr>${labelView(row)}<td><div class="spans" style="--tracks:${Math.max(1, ends.length)}">${cells}</div></td></tr>`;
+    return markup`<tr>${labelView(row)}<td><div class="spans" style="--tracks:${Math.max(1, ends.length)}">${mark !== undefined && markup`<i style="left:${percent(mark - low)}"></i>`}${cells}</div></td></tr>`;
   })}${bounds.length > 0 && markup`<tr><td></td><td><div class="axis"><span>${low}</span><span>${high}</span></div></td></tr>`}</tbody></table>`;
 }
 

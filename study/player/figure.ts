@@ -5,7 +5,7 @@
 import { alignmentOf, type StepFacts } from './alignment.ts';
 import { framesOf } from './frames.ts';
 import { worstOf } from './observe.ts';
-import type { Frame, Playback } from './playback.ts';
+import type { Frame, Playback, View } from './playback.ts';
 import type { Play } from './player.ts';
 import type { Sequence, SequenceRow } from './sequence.ts';
 import { actionsAt, sessionsOf } from './step-actions.ts';
@@ -43,20 +43,22 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
     stops,
     sequence.lanes.filter((lane) => nodes.has(lane)),
   );
+  const isHidden = (name: string): boolean => nodes.has(name) && !sequence.lanes.includes(name);
+  const focused = <V extends View>(view: V): V => focusedView(view, isHidden, stops[0] ?? 0);
   // A lesson makes one point at a time: one verdict, and the comparison with the correct code at the end.
   const frame = (stop: number): Frame => {
     const [whole, row] = [frameAt(stop), rows[last[stop] ?? 0] as SequenceRow];
     const isLast = stop === stops.length - 1;
     const wanted = row.text.includes('NOT ALLOWED') ? 'specification' : 'invariant';
     return {
-      ...whole,
+      ...focused(whole),
       ...(row.kind === 'note' && row.text.includes(' ') && { sentence: [], occasion: undefined }),
       caption: captionOf(row, nodes),
       verdicts:
         isLast && worst !== undefined
           ? [verdictOf(worst, play)]
           : whole.verdicts.filter(({ kind }) => kind === wanted).slice(0, 1),
-      correct: isLast ? whole.correct : undefined,
+      correct: isLast ? whole.correct && focused(whole.correct) : undefined,
     };
   };
   return {
@@ -65,6 +67,16 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
     frame,
     stops,
     unmatched,
+  };
+}
+
+/** A picture with state in its nodes leaves out the rows of hidden nodes, and their operations before the first step. */
+function focusedView<V extends View>(view: V, isHidden: (name: string) => boolean, first: number): V {
+  if (!view.picture.some(({ kind }) => kind === 'nodes')) return view;
+  return {
+    ...view,
+    picture: view.picture.map((each) => 'rows' in each ? { ...each, rows: each.rows.filter(({ label }) => !isHidden(label)) } : each),
+    clients: view.clients.filter(({ client, from }) => !isHidden(client) || from >= 2 * first),
   };
 }
 

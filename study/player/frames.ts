@@ -99,7 +99,7 @@ export function framesOf(
       each.index <= index ? conflictOf(each.found, step.after, model.lesson) : [],
     );
     return {
-      cluster: clusterAt(since, index),
+      cluster: clusterAt(since < 0 ? index - 1 : since, index),
       sentence: sentenceOf(step, run.steps[causeOf(run.steps, stops, stop) ?? -1], model.lesson),
       occasion: occasionOf(step),
       pairs,

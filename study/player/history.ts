@@ -25,9 +25,9 @@ function outcomeText({ operation, outcome }: RecordedOperation, lesson?: Lesson)
     return `${outcome.type === 'fail' ? 'failed' : 'unknown'}: ${outcome.reason}`;
   // Many writes return null too, but only for a read is that an answer.
   const nothing = /^(get|read|lookup)/.test(showAsked(operation)) ? 'nothing' : 'ok';
-  const output = outcome.output ?? undefined;
-  if (output === undefined) return nothing;
-  return lesson?.outputText?.(output as never, operation as never) ?? showAsked(output);
+  const { output = null } = outcome;
+  const own = lesson?.outputText?.(output as never, operation as never);
+  return own ?? (output === null ? nothing : showAsked(output));
 }
 
 export function historyOf(
@@ -46,9 +46,19 @@ export function historyOf(
   }));
 }
 
+function contradictingPair({ history }: World, lesson: Lesson | undefined): readonly number[] {
+  const done = history.filter(({ outcome }) => outcome?.type === 'ok');
+  for (const later of done) {
+    const earlier = done.findLast((each) => Number(each.return) < later.invoke && lesson?.contradicts?.(later, each));
+    if (earlier !== undefined) return [earlier, later].map((each) => history.indexOf(each));
+  }
+  return [];
+}
+
 /** The indices of the operations that a finding rests on. Only the linearizability checker names them itself. */
 export function conflictOf(found: Finding, world: World, lesson?: Lesson): readonly number[] {
-  if (found.kind !== 'consistency') return lesson?.conflict?.(world) ?? [];
+  if (found.kind === 'condition') return contradictingPair(world, lesson);
+  if (found.kind !== 'consistency') return [];
   const { core, helpers } = shrinkViolation(found.history, found.object, found.verdict);
   return core.length > 1 ? core : [...core, ...helpers];
 }

@@ -23,8 +23,7 @@ const participant = /^(?:participant|actor) (\S+)(?: as (.+))?$/;
 const note = /^Note (?:over|left of|right of) ([^:,]+)(?:,([^:]+))?:(.*)$/i;
 const message = /^(\S+?)\s*(--?(?:>>|>|x|\)))[+-]?\s*([^:\s]+)\s*:(.*)$/;
 
-/** A diagram that would have more stops, and has enough notes, stops only at its notes. */
-const stopsMax = 16;
+/** A diagram with this many notes does not stop at a message whose label is only its type. */
 const notesMin = 4;
 
 /** Undefined for any other kind of Mermaid diagram. */
@@ -54,14 +53,12 @@ export function readSequence(text: string): Sequence | undefined {
     return { kind, from: laneOf(source), to: laneOf(dest), text: decoded(label) };
   });
   // A message and the note on its arrival are one stop.
-  const isEvent = rows.map(({ kind, to }, index) => {
+  const isTold = rows.filter(({ kind }) => kind === 'note').length >= notesMin;
+  const isStop = rows.map(({ kind, to, text }, index) => {
     const next = rows[index + 1];
     const isNoted = kind === 'message' && next?.kind === 'note' && next.from === to;
-    return kind !== 'label' && !isNoted;
+    return kind !== 'label' && !isNoted && !(isTold && kind === 'message' && !text.includes(' '));
   });
-  const isNote = rows.map(({ kind }) => kind === 'note');
-  const countOf = (all: readonly boolean[]): number => all.filter(Boolean).length;
-  const isStop = countOf(isEvent) > stopsMax && countOf(isNote) >= notesMin ? isNote : isEvent;
   let stop = 0;
   const numbered = rows.map((row, index) => ({ ...row, stop: isStop[index] ? stop++ : stop }));
   return { kind: 'sequence', lanes: [...names.values()], rows: numbered };

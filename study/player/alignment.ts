@@ -51,15 +51,19 @@ const leadingName = /^(\w+)(?:$|[(:,]| NOT ALLOWED)/;
 /** An alignment in which more rows match is better than one in which fewer match well. */
 const matchScore = 100;
 
-/** Two notes rarely describe one step. */
-const sharingPenalty = 1;
+/** The cost of giving a row the step of the row before it. A note belongs with its message, and other rows rarely share a step. */
+function sharingPenalty(before: SequenceRow | undefined, row: SequenceRow | undefined): number {
+  if (before === undefined || row === undefined) return 0;
+  if (before.kind === 'message' && row.kind === 'note' && row.from === before.to) return -0.5;
+  return row.kind === before.kind || (row.kind === 'message' && before.kind === 'note') ? 1 : 0;
+}
 
 /** The step of each row, never decreasing, with the highest total score. Ties go to earlier steps. */
 function aligned(rows: readonly SequenceRow[], scores: readonly (readonly number[])[]): number[] {
   const origins: number[][] = [];
   let totals: readonly number[] = (scores[0] ?? []).map(() => 0);
   for (const [row, own] of scores.entries()) {
-    const penalty = row > 0 && rows[row]?.kind === rows[row - 1]?.kind ? sharingPenalty : 0;
+    const penalty = sharingPenalty(rows[row - 1], rows[row]);
     const previous = totals;
     const origin: number[] = [];
     let best = -1;

@@ -4,7 +4,8 @@
  */
 import { alignmentOf, type StepFacts } from './alignment.ts';
 import { framesOf } from './frames.ts';
-import { worstOf } from './observe.ts';
+import { conflictOf } from './history.ts';
+import { harmsIn, type Located, worstOf } from './observe.ts';
 import type { Frame, Playback, View } from './playback.ts';
 import type { Play } from './player.ts';
 import type { Sequence, SequenceRow } from './sequence.ts';
@@ -19,7 +20,7 @@ export interface Figure extends Playback {
   readonly unmatched: readonly string[];
 }
 
-/** `harm` is the caption of a further stop, if the bug's harm comes after the diagram's last row. */
+/** `harm` gives the words for a bug's harm. One that comes after the diagram's last row gets a further stop. */
 export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
   const actions = new Set([
     ...sessionsOf(play).flatMap(({ spec }) => [...spec.actions.keys()]),
@@ -28,7 +29,8 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
   const { unmatched, ...alignment } = alignmentOf(sequence, factsOf(play), actions);
   const steps = [...alignment.steps];
   const rows = [...sequence.rows];
-  const worst = worstOf(play.findings);
+  const findings = play.findings.map((each) => knownBy(each, play, steps.at(-1) ?? 0));
+  const worst = worstOf(findings);
   if (worst !== undefined && worst.index > (steps.at(-1) ?? -1)) {
     const [to, stop] = [sequence.lanes.length - 1, (rows.at(-1)?.stop ?? -1) + 1];
     rows.push({ kind: 'note', from: 0, to, stop, text: harm || 'The harm shows.' });
@@ -39,25 +41,23 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
   const stops = last.map((row) => steps[row] ?? 0);
   const { nodes } = play.run.initial;
   const frameAt = framesOf(
-    play,
+    { ...play, findings },
     stops,
     sequence.lanes.filter((lane) => nodes.has(lane)),
   );
   const isHidden = (name: string): boolean => nodes.has(name) && !sequence.lanes.includes(name);
   const focused = <V extends View>(view: V): V => focusedView(view, isHidden, stops[0] ?? 0);
+  const [ending] = harmsIn(findings).map((each) => verdictOf(each, play));
   // A lesson makes one point at a time: one verdict, and the comparison with the correct code at the end.
   const frame = (stop: number): Frame => {
     const [whole, row] = [frameAt(stop), rows[last[stop] ?? 0] as SequenceRow];
     const isLast = stop === stops.length - 1;
-    const wanted = row.text.includes('NOT ALLOWED') ? 'specification' : 'invariant';
+    const wanted = isRefusal(row) ? 'specification' : rows.some(isRefusal) && 'invariant';
     return {
       ...focused(whole),
       ...(row.kind === 'note' && row.text.includes(' ') && { sentence: [], occasion: undefined }),
       caption: captionOf(row, nodes),
-      verdicts:
-        isLast && worst !== undefined
-          ? [verdictOf(worst, play)]
-          : whole.verdicts.filter(({ kind }) => kind === wanted).slice(0, 1),
+      verdicts: isLast && ending ? [harm && harm !== row.text ? { ...ending, words: [harm] } : ending] : whole.verdicts.filter(({ kind }) => kind === wanted).slice(0, 1),
       correct: isLast ? whole.correct && focused(whole.correct) : undefined,
     };
   };
@@ -68,6 +68,15 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
     stops,
     unmatched,
   };
+}
+
+/** Only a diagram that names a refused step shows what the specification says before its end. */
+const isRefusal = ({ text }: SequenceRow): boolean => text.includes('NOT ALLOWED');
+
+/** Clients are checked at the end of a run. The finding holds at an earlier step if its operations have returned by then. */
+function knownBy(finding: Located, { run: { world }, model }: Play, step: number): Located {
+  const ends = conflictOf(finding.found, world, model.lesson).map((index) => world.history[index]?.return ?? Infinity);
+  return ends.length > 1 && Math.max(...ends) <= step ? { ...finding, index: step } : finding;
 }
 
 /** A picture with state in its nodes leaves out the rows of hidden nodes, and their operations before the first step. */
@@ -100,8 +109,8 @@ function captionOf(
 ): string | undefined {
   if (kind !== 'note') return /[,:] /.test(text) ? text : undefined;
   const [, explanation] =
-    /^(?:timer [^:]+|\w+(?:\([^:]*\))?(?: NOT ALLOWED)?): (.{12,})$/.exec(text) ?? [];
+    /^(?:timer [^:]+|\w+(?:\([^:]*\))?(?: NOT ALLOWED)?): (.{8,})$/.exec(text) ?? [];
   const caption = explanation && !/^[A-Z]\w+\(/.test(explanation) ? explanation : text;
-  const [, first] = /^(a|[a-z]{2,}) /.exec(caption) ?? [];
+  const [, first] = /^(a|[a-z]{2,}),? /.exec(caption) ?? [];
   return first === undefined || nodes.has(first) ? caption : sentence(caption);
 }

@@ -2,9 +2,10 @@
  * The cluster: two rows of nodes with their state inside, and the network between them. Each frame is complete
  * when it stands still. The style sheet adds the motion from the previous one.
  */
-import type { Row } from '../../harness/conformance/lesson.ts';
+import type { Cell, Row } from '../../harness/conformance/lesson.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { Cluster, ClusterNode, Flight, Link, Timer } from '../player/cluster.ts';
+import type { ClientOperation } from '../player/history.ts';
 import type { Drawing, Frame } from '../player/playback.ts';
 import { cellView } from './picture-view.ts';
 
@@ -30,12 +31,12 @@ export const travelMilliseconds = (cluster: Cluster): number =>
 export function clusterView(cluster: Cluster, frame: Frame): Markup {
   const { rows, links, flights } = cluster;
   const [upper, lower] = rows.map(
-    (row) => markup`<div class="nodes">${row.map((node) => nodeView(node, frame))}</div>`,
+    (row) =>
+      markup`<div class="nodes" style="--columns:${Math.max(2, row.length)}">${row.map((node) => nodeView(node, frame))}</div>`,
   );
-  const columns = Math.max(2, ...rows.map((row) => row.length));
   const round = Math.round(travelMilliseconds(cluster) / roundsOf(cluster));
   const wires = links.map((link) => wireView(link, courseOf(cluster, link), flights));
-  return markup`<div class="cluster" style="--columns:${columns};--round:${round}ms">${upper}<div class="net"><svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">${wires}</svg>${flightsView(cluster)}</div>${lower}</div>`;
+  return markup`<div class="cluster" style="--round:${round}ms">${upper}<div class="net"><svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">${wires}</svg>${flightsView(cluster)}</div>${lower}</div>`;
 }
 
 function courseOf({ rows }: Cluster, { source, dest }: Omit<Link, 'isCut'>): Course {
@@ -69,10 +70,13 @@ const stands: Readonly<Record<Flight['state'], readonly number[]>> = {
 /** The size of a label on a phone, in percent of the network's box. */
 const letterWidth = 1.85;
 const labelHeight = 15;
+const labelsMax = 4;
 
-/** A message is a dot if it has no room for its label, or if it has been in flight for a while and never arrives. */
+/** A message is a dot if it has no room for its label, or if it never arrives or is one of a crowd, unless it has just been sent. */
 function flightsView(cluster: Cluster): readonly Markup[] {
   const taken: { x: number; y: number; width: number }[] = [];
+  const active = cluster.rows.flat().find(({ isActive }) => isActive)?.name;
+  const isCrowded = cluster.flights.filter(({ state }) => state === 'flying').length > labelsMax;
   const rank = ({ state }: Flight): number => Object.keys(stands).indexOf(state);
   const ranked = [...cluster.flights.entries()].sort(([, a], [, b]) => rank(a) - rank(b));
   return ranked.map(([index, { arrow, text, state, isNew, round }]) => {
@@ -85,7 +89,8 @@ function flightsView(cluster: Cluster): readonly Markup[] {
           Math.abs(other.y - box.y) >= labelHeight ||
           Math.abs(other.x - box.x) >= (other.width + width) / 2,
       );
-    const isStale = !isNew && arrow.ended === undefined;
+    const isFresh = state !== 'flying' || (isNew && arrow.source === active);
+    const isStale = !isFresh && (isCrowded || arrow.ended === undefined);
     const free = isStale ? undefined : stands[state].find((t) => isFree(boxAt(t)));
     if (free !== undefined) taken.push(boxAt(free));
     const to = state === 'passed' ? 1 : (free ?? 0.2 + (arrow.sent % 5) / 20);
@@ -101,8 +106,10 @@ function flightsView(cluster: Cluster): readonly Markup[] {
   });
 }
 
+type NodeState = Omit<Row, 'label'>;
+
 /** A node's row of the `nodes` widget. Without that widget: the first column of its row in a table, or the end of its log. */
-function stateIn(picture: readonly Drawing[], node: string): Omit<Row, 'label'> | undefined {
+function stateIn(picture: readonly Drawing[], node: string): NodeState | undefined {
   const own = picture.filter(({ kind }) => kind === 'nodes');
   for (const drawing of own.length > 0 ? own : picture) {
     if (!('rows' in drawing) || drawing.kind === 'window') continue;
@@ -121,19 +128,48 @@ function stateView(picture: readonly Drawing[], node: string): Markup {
   return markup`<small>${note !== 'down' && note}</small>${cells && markup`<span class="cells">${cells.map((cell) => cellView(cell))}</span>`}`;
 }
 
-function nodeView(node: ClusterNode, { picture, previous, correct }: Frame): Markup {
+/** The parts of the correct code's state that the faulty code's does not have. */
+function differenceView(right: NodeState | undefined, faulty: NodeState | undefined): Markup {
+  const { note, cells = [] } = right ?? {};
+  const shown = cells.length > 0 ? cells : [{ text: 'nothing' }];
+  return markup`${note !== faulty?.note && markup`<small>${note}</small>`}${JSON.stringify(cells) !== JSON.stringify(faulty?.cells) && markup`<span class="cells">${shown.map((cell) => cellView(cell))}</span>`}`;
+}
+
+const cardTextMax = 22;
+
+/** A client without a state in the picture shows its latest operation. The history has the long texts. */
+function callView({ operation, outcome, isConflicting }: ClientOperation): Markup {
+  const short = (text: string): string =>
+    text.length > cardTextMax ? `${text.split(/[ :=]/, 1)[0]?.slice(0, cardTextMax)} …` : text;
+  const cell: Cell =
+    outcome === ''
+      ? { text: 'waiting', tone: 'pending' }
+      : { text: short(outcome), ...(isConflicting && { tone: 'bad' }) };
+  return markup`<small>${short(operation)}</small><span class="cells">${cellView(cell)}</span>`;
+}
+
+function nodeView(node: ClusterNode, { picture, previous, correct, clients }: Frame): Markup {
   const { name, status, isActive, round, timer } = node;
   const now = stateView(picture, name);
   const other = (drawn: readonly Drawing[] = []): Markup | undefined => {
     const view = stateView(drawn, name);
     return drawn.length === 0 || view.text === now.text ? undefined : view;
   };
-  const was = other(previous);
-  const right = picture.some(({ kind }) => kind === 'nodes') && other(correct?.picture);
+  const state = stateIn(picture, name);
+  const call =
+    state?.note || state?.cells.length
+      ? undefined
+      : clients.findLast(({ client }) => client === name);
+  const was = call && round > 0 && isActive ? callView({ ...call, outcome: '' }) : other(previous);
+  const right =
+    picture.some(({ kind }) => kind === 'nodes') &&
+    !call &&
+    other(correct?.picture) &&
+    differenceView(stateIn(correct?.picture ?? [], name), state);
   const sign = status === 'up' ? timer && timerView(timer) : markup`<em>${status}</em>`;
   return markup`<button type="button" class="node ${status}${isActive && ' active'}" style="--wait:${round}" data-node="${name}" title="${status === 'down' ? 'Restart' : 'Crash'} ${name}"><span class="name"><b>${name}</b>${sign}</span>${
     was && markup`<span class="was" aria-hidden="true">${was}</span>`
-  }<span class="is">${now}</span>${right && markup`<span class="instead"><em>correct code</em>${right}</span>`}</button>`;
+  }<span class="is">${call ? callView(call) : now}</span>${right && markup`<span class="instead"><em>correct code</em>${right}</span>`}</button>`;
 }
 
 function timerView({ name, before, left }: Timer): Markup {

@@ -118,7 +118,11 @@ function windowView({ rows, mark }: Of<'window'>): Markup {
   const bounds = rows.flatMap(({ spans }) => spans.flatMap(({ from, to }) => [from, to]));
   if (rows.length === 0) return nothing;
   // Round bounds keep the axis still while the mark moves.
-  if (mark !== undefined) bounds.push(10 * Math.floor(Math.min(mark, ...bounds) / 10), 10 * Math.ceil(Math.max(mark, ...bounds) / 10));
+  if (mark !== undefined)
+    bounds.push(
+      10 * Math.floor(Math.min(mark, ...bounds) / 10),
+      10 * Math.ceil(Math.max(mark, ...bounds) / 10),
+    );
   const [low, high] = bounds.length === 0 ? [0, 0] : [Math.min(...bounds), Math.max(...bounds)];
   const percent = (length: number): string => `${((100 * length) / (high - low || 1)).toFixed(2)}%`;
   return markup`<table><tbody>${rows.map((row) => {

@@ -32,7 +32,7 @@ export function frameParts(frame: Frame): Readonly<Record<string, Markup | undef
     sentence: sentenceView(frame),
     cluster:
       cluster &&
-      markup`${clusterView(cluster, frame)}<p class="key">${legend} <span role="status">Click a node to crash it, or a message to drop it.</span></p>`,
+      markup`${clusterView(cluster, frame)}<p class="key">${legend} A small ring is a timer. <span role="status">Click a node to crash it, or a message to drop it.</span></p>`,
     verdicts: markup`${verdicts.map(verdictView)}`,
     picture: isDrawn
       ? worldView(frame)
@@ -69,7 +69,20 @@ function worldView(frame: Frame): Markup {
   const { differences } = correct;
   const lookOf = ({ picture, clients }: View): string =>
     JSON.stringify([picture, clients.map(({ outcome, to }) => [outcome, to])]);
-  return markup`<div class="beside"><section><h4 class="with">With the bug</h4>${side(frame, previous, correct)}</section><section><h4 class="without">Without it, after the same events</h4>${side(correct, [], frame)}</section></div>${
+  // What is the same on both sides is drawn once.
+  const isSame = (_: unknown, index: number): boolean =>
+    JSON.stringify(frame.picture[index]) === JSON.stringify(correct.picture[index]);
+  const own = (view: View): View => ({
+    ...view,
+    picture: view.picture.filter((each, index) => !isSame(each, index)),
+  });
+  const [faulty, right] = [side(own(frame), [], correct), side(own(correct), [], frame)];
+  const shared = side({ picture: frame.picture.filter(isSame), clients: [] }, []);
+  const sides =
+    faulty.text === right.text
+      ? faulty
+      : markup`<section><h4 class="with">With the bug</h4>${faulty}</section><section><h4 class="without">Correct code, same events</h4>${right}</section>`;
+  return markup`${shared}<div class="beside">${sides}</div>${
     (frame.picture.length === 0 || lookOf(frame) === lookOf(correct)) &&
     differences.length > 0 &&
     markup`<section class="widget"><h5>The state without the bug → with it</h5><div class="differences">${changeList(differences)}</div></section>`

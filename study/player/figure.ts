@@ -46,7 +46,9 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
     sequence.lanes.filter((lane) => nodes.has(lane)),
   );
   const isHidden = (name: string): boolean => nodes.has(name) && !sequence.lanes.includes(name);
-  const focused = <V extends View>(view: V): V => focusedView(view, isHidden, stops[0] ?? 0);
+  const earlier = play.run.steps[stops[0] ?? 0]?.before.history ?? [];
+  const isOver = (index: number): boolean => earlier[index]?.outcome !== undefined;
+  const focused = <V extends View>(view: V): V => focusedView(view, isHidden, isOver);
   const [ending] = harmsIn(findings).map((each) => verdictOf(each, play));
   // A lesson makes one point at a time: one verdict, and the comparison with the correct code at the end.
   const frame = (stop: number): Frame => {
@@ -57,7 +59,10 @@ export function figureOf(sequence: Sequence, play: Play, harm = ''): Figure {
       ...focused(whole),
       ...(row.kind === 'note' && row.text.includes(' ') && { sentence: [], occasion: undefined }),
       caption: captionOf(row, nodes),
-      verdicts: isLast && ending ? [harm && harm !== row.text ? { ...ending, words: [harm] } : ending] : whole.verdicts.filter(({ kind }) => kind === wanted).slice(0, 1),
+      verdicts:
+        isLast && ending
+          ? [harm && harm !== row.text ? { ...ending, words: [harm] } : ending]
+          : whole.verdicts.filter(({ kind }) => kind === wanted).slice(0, 1),
       correct: isLast ? whole.correct && focused(whole.correct) : undefined,
     };
   };
@@ -75,17 +80,25 @@ const isRefusal = ({ text }: SequenceRow): boolean => text.includes('NOT ALLOWED
 
 /** Clients are checked at the end of a run. The finding holds at an earlier step if its operations have returned by then. */
 function knownBy(finding: Located, { run: { world }, model }: Play, step: number): Located {
-  const ends = conflictOf(finding.found, world, model.lesson).map((index) => world.history[index]?.return ?? Infinity);
+  const ends = conflictOf(finding.found, world, model.lesson).map(
+    (index) => world.history[index]?.return ?? Infinity,
+  );
   return ends.length > 1 && Math.max(...ends) <= step ? { ...finding, index: step } : finding;
 }
 
-/** A picture with state in its nodes leaves out the rows of hidden nodes, and their operations before the first step. */
-function focusedView<V extends View>(view: V, isHidden: (name: string) => boolean, first: number): V {
+/** A picture with state in its nodes leaves out the rows of hidden nodes, and the operations that ended before the figure begins. */
+function focusedView<V extends View>(
+  view: V,
+  isHidden: (name: string) => boolean,
+  isOver: (index: number) => boolean,
+): V {
   if (!view.picture.some(({ kind }) => kind === 'nodes')) return view;
   return {
     ...view,
-    picture: view.picture.map((each) => 'rows' in each ? { ...each, rows: each.rows.filter(({ label }) => !isHidden(label)) } : each),
-    clients: view.clients.filter(({ client, from }) => !isHidden(client) || from >= 2 * first),
+    picture: view.picture.map((each) =>
+      'rows' in each ? { ...each, rows: each.rows.filter(({ label }) => !isHidden(label)) } : each,
+    ),
+    clients: view.clients.filter((_, index) => !isOver(index)),
   };
 }
 

@@ -93,7 +93,9 @@ export function framesOf(
     const beside = counterpart?.worlds[index];
     const hasDiverged =
       findings.some((each) => each.index <= index) ||
-      (beside && findings.length === 0 && JSON.stringify(correctAt(stop)) !== JSON.stringify(pictureAt(stop))) ||
+      (beside &&
+        findings.length === 0 &&
+        JSON.stringify(correctAt(stop)) !== JSON.stringify(pictureAt(stop))) ||
       (beside && keyOf(clientsIn(beside)) !== keyOf(clientsIn(step.after)));
     const correct = hasDiverged && beside;
     const conflict = findings.flatMap((each) =>

@@ -49,7 +49,9 @@ export function historyOf(
 function contradictingPair({ history }: World, lesson: Lesson | undefined): readonly number[] {
   const done = history.filter(({ outcome }) => outcome?.type === 'ok');
   for (const later of done) {
-    const earlier = done.findLast((each) => Number(each.return) < later.invoke && lesson?.contradicts?.(later, each));
+    const earlier = done.findLast(
+      (each) => Number(each.return) < later.invoke && lesson?.contradicts?.(later, each),
+    );
     if (earlier !== undefined) return [earlier, later].map((each) => history.indexOf(each));
   }
   return [];

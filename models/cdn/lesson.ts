@@ -1,9 +1,12 @@
 /** The study site's picture of the CDN: each tier's copy of each page, the fills in flight, and the purge log. */
 import { type Cell, type Lesson, setupOf, type Widget, type World } from 'lockstep/model';
 import type { Edge } from '../../impl/cdn/edge.ts';
+import type { Message } from '../../impl/cdn/message.ts';
 import { serversOf } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
-import type { Written } from '../../impl/http-cache/message.ts';
+import type { Request, Response, Written } from '../../impl/http-cache/message.ts';
+import { withOutput } from '../lib/picture.ts';
+import { firstPage } from './pages.ts';
 import { purgeRecords } from './projection.ts';
 import { origin, type Setup, shield } from './scopes.ts';
 
@@ -20,39 +23,36 @@ function noteOf(server: Server | undefined): string {
   return server.self === shield || !next || next === shield ? '' : `detour via ${next}`;
 }
 
-/** A page's versions are numbered by its writes. A body's first word identifies its write, and the rest its variant. */
+/** A body's first word identifies its write, and the rest its variant. */
+const versionOf = (body: string | null | undefined): string => short(body?.split(' ')[0] ?? '');
+
 function copiesOf(world: World): Widget {
   const writes = (world.nodes.get(origin)?.records ?? []) as readonly Written[];
   const { uris: all, settings } = setupOf<Setup>(world);
   const uris = all.filter((uri, index) => index === 0 || writes.some((one) => one.uri === uri));
-  const versionsOf = (uri: string) =>
-    writes.filter((one) => one.uri === uri).map(({ body }) => body?.split(' ')[0]);
-  // A page exists before its first write.
-  const cellOf = (count: number): Cell => ({ text: `version ${count + 1}`, group: 1 });
-  const source: Row = {
+  const current = (uri: string): string =>
+    versionOf((writes.findLast((one) => one.uri === uri) ?? firstPage(uri, 'lasting')).body);
+  const cellOf = (uri: string, version: string): Cell => ({
+    text: `${short(uri)} ${version}`,
+    group: version,
+    tone: version === current(uri) ? 'solid' : 'bad',
+  });
+  const load = world.network.everSent.filter(({ source }) => source === origin).length;
+  const source = {
     label: origin,
-    note: world.nodes.get(origin)?.up ? '' : 'down',
-    cells: uris.map((uri) => ({ ...cellOf(versionsOf(uri).length), tone: 'solid' })),
+    note: `requests: ${load}`,
+    cells: uris.map((uri) => cellOf(uri, current(uri))),
   };
   const caches = serversOf(settings).map((label): Row => {
     const server = serverAt(world, label);
-    const cells = uris.map((uri): Cell => {
-      const stored = server?.cache.pages.get(uri) ?? [];
-      if (stored.length === 0) return { text: 'no copy', tone: 'faint' };
-      const versions = versionsOf(uri);
-      const oldest = Math.min(
-        ...stored.map(({ response }) => versions.lastIndexOf(response.body.split(' ')[0]) + 1),
-      );
-      return { ...cellOf(oldest), ...(oldest < versions.length && { tone: 'bad' }) };
-    });
-    return { label, note: noteOf(server), cells };
+    const cells = uris.flatMap((uri) =>
+      (server?.cache.pages.get(uri) ?? []).map(({ response }) =>
+        cellOf(uri, versionOf(response.body)),
+      ),
+    );
+    return { label, note: noteOf(server) || (label === shield ? 'cache' : 'edge cache'), cells };
   });
-  return {
-    kind: 'table',
-    title: 'Copies of each page (red: replaced)',
-    columns: uris.map(short),
-    rows: [source, ...caches],
-  };
+  return { kind: 'nodes', title: 'A red page has been replaced.', rows: [source, ...caches] };
 }
 
 function fillsOf(world: World, label: string): Row {
@@ -81,6 +81,8 @@ function purgesOf(world: World, label: string): Row & { readonly first: number }
   return { label, cells, first: records[0]?.index ?? 1 };
 }
 
+const responseText = ({ status, body }: Response): string => versionOf(body) || `${status}`;
+
 export const lesson: Lesson = {
   picture(world) {
     const servers = serversOf(setupOf<Setup>(world).settings);
@@ -90,10 +92,27 @@ export const lesson: Lesson = {
       copiesOf(world),
       {
         kind: 'queue',
-        title: 'Upstream requests in flight',
+        title: 'Fills in flight, and how many wait for each',
         rows: servers.map((node) => fillsOf(world, node)),
       },
-      { kind: 'log', title: 'Purges (solid: applied)', rows: purges },
+      ...(purges.length > 0
+        ? [{ kind: 'log', title: 'Purges (solid: applied)', rows: purges } as const]
+        : []),
     ];
   },
+  upperNodes: ['alice', 'carol', 'bob', origin],
+  messageText: (message: Message) =>
+    message.type === 'Request'
+      ? message.request.method
+      : message.type === 'Response'
+        ? responseText(message.response)
+        : undefined,
+  operationText: ({ method, uri }: Request) => `${method} ${short(uri)}`,
+  contradicts(later, earlier) {
+    const [read, purge] = [withOutput<Request, Response>(later), earlier.operation as Request];
+    return (
+      purge.method === 'PURGE' && purge.uri === read.uri && versionOf(read.output.body) === 'first'
+    );
+  },
+  outputText: responseText,
 };

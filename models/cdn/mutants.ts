@@ -29,7 +29,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'requests are not collapsed',
-    source: 'the thundering herd',
+    source: 'the naive design, in which a burst of misses is a thundering herd',
     harm: 'Every miss of a burst reaches the origin, and all readers wait for it.',
     code: [patch('impl/http-cache/serve.ts', 'serveOrAsk', ' ?? join(state, asker)', '')],
     spec: brokenSpec('MCPurgeBarrierBrokenNoCollapse.cfg', 'OneFillPerTierInv'),

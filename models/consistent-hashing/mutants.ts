@@ -13,17 +13,18 @@ const cassandra = 'Cassandra, consistent range movement';
 export const mutants: readonly Mutant[] = [
   {
     name: 'a key is hashed modulo the number of nodes',
-    source: `${karger}: nearly all keys move when a node joins`,
+    source: `the naive design: ${karger}`,
     harm: 'One join moves nearly all keys, instead of the share of one node.',
     code: [
       patch(
         ring,
         'ownersOnRing',
-        'firstPlace(ring, murmur3(key))',
-        'murmur3(key) % members.length',
+        'return owners;',
+        'return owners.map((_, copy) => members[(murmur3(key) + copy) % members.length]);',
       ),
     ],
     spec: brokenSpec('MCConsistentHashingBrokenModulo.cfg', 'MinimalMovementInv'),
+    demonstration: 'A fourth server joins',
   },
   {
     name: 'virtual nodes of one server count as distinct replicas',

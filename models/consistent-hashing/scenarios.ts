@@ -69,4 +69,8 @@ export const scenarios: readonly Scenario[] = [
     .play(put('alice', 'a', other), work('alice', 's2'), crash('s2'), work('alice', 's3', 's4'))
     .play(get('bob', other), talk('bob'))
     .check(settledAnd('alice put null, bob get a')),
+  scenario('A fourth server joins')
+    .from('Karger et al., STOC 1997')
+    .play(begin('s5', 's5', 's2', 's3', 's4'), talk())
+    .check(settledAnd('')),
 ];

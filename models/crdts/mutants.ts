@@ -7,6 +7,20 @@ const register = 'impl/crdts/lww-register.ts';
 
 export const mutants: readonly Mutant[] = [
   {
+    name: 'a counter is one number, and the larger one wins',
+    source: 'the naive design: replicas exchange their values',
+    harm: 'Of two concurrent increments, one is lost.',
+    code: [
+      patch(
+        'impl/crdts/g-counter.ts',
+        'mutate',
+        '[actor, (state.get(actor)',
+        "['all', (state.get('all')",
+      ),
+    ],
+    demonstration: 'two replicas count at the same time',
+  },
+  {
     name: 'a replica confuses removed with never seen',
     source:
       'sets without tombstones or contexts, as in the shopping cart of Dynamo (DeCandia et al., SOSP 2007, section 4.4)',

@@ -26,6 +26,7 @@ export const recorded = {
     "messagesPerTickAtRest": 4.05,
   },
   mutants: {
+    "a counter is one number, and the larger one wins": 1,
     "a replica confuses removed with never seen": 6,
     "a replica keeps its old incarnation after a restore from an old backup": 1,
     "of two writes with the same time each replica keeps its own": 9,

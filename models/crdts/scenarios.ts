@@ -95,4 +95,9 @@ export const scenarios: readonly Scenario[] = [
     .play(['A', 'B'].map((elem) => update('b', 'text', insert(root, elem))))
     .play(atOnce, read('a', 'text'), read('b', 'text'))
     .expect(reads, 'a text ["B","A","A","B"], b text ["B","A","A","B"]'),
+  scenario('two replicas count at the same time')
+    .from('Shapiro et al., INRIA RR-7506, 2011: the G-Counter')
+    .play(ready, update('a', 'clicks', count(2)), update('b', 'clicks', count(3)))
+    .play(atOnce, read('a', 'clicks'))
+    .expect(reads, 'a clicks 5'),
 ];

@@ -7,6 +7,20 @@ const entry = 'impl/dynamo-store/entry.ts';
 
 export const mutants: readonly Mutant[] = [
   {
+    name: 'a read returns the first answer',
+    source: 'the naive design: read from any replica',
+    harm: 'A read misses a confirmed write.',
+    code: [
+      patch(
+        coordinator,
+        'receiveAnswer',
+        'answers.size <',
+        "operation.type === 'put' && answers.size <",
+      ),
+    ],
+    demonstration: 'Bob hears only from the replica that has missed a write, and waits',
+  },
+  {
     name: 'a strong read returns at once, and repairs later',
     source:
       'Attiya, Bar-Noy and Dolev 1995; Cassandra: read_repair = NONE gives up monotonic reads',

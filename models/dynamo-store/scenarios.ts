@@ -58,4 +58,8 @@ export const scenarios: readonly Scenario[] = [
       'alice put ok, alice get milk, bob get milk, alice put ok, bob put ok, ' +
         'carol get milk, eggs + milk, bread, carol put ok, bob get milk, bread, eggs',
     ),
+  scenario('Bob hears only from the replica that has missed a write, and waits')
+    .from(`${dynamo} 4.5`)
+    .play(onlyAtN2, storeAt('alice', 'n1'), get('bob'), hear('bob', 'n3'))
+    .expect(summary, 'alice put ok, bob get open'),
 ];

@@ -7,7 +7,7 @@ const file = (name: string): string => `impl/newsql/${name}.ts`;
 export const mutants: readonly Mutant[] = [
   {
     name: 'no commit wait',
-    source: 'Corbett et al. 2012, section 4.1.2',
+    source: 'the naive design, which trusts its clocks: Corbett et al. 2012, section 4.1.2',
     harm: 'A read misses a commit that had finished before the read began.',
     code: [patch(file('coordinator'), 'commit', 'ticks > 0', 'false')],
     spec: brokenSpec('MCNewSqlBrokenNoCommitWait.cfg', 'RefinesStrictSerializability'),

@@ -1,47 +1,88 @@
-/** The picture of Paxos: what each acceptor has promised and accepted. */
+/** The picture of Paxos: what each acceptor holds now, and its promises and votes in each ballot. */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import type { Operation } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
-import type { Ballot } from '../../impl/paxos/ballot.ts';
+import { type Ballot, isBelow } from '../../impl/paxos/ballot.ts';
+import type { Client } from '../../impl/paxos/client.ts';
+import type { AcceptorRecord, Message } from '../../impl/paxos/message.ts';
 import type { Acceptor as DecreeAcceptor } from '../../impl/paxos/single-decree/acceptor.ts';
-import { nodesWith, rowOf, valueText } from '../lib/picture.ts';
+import { type Drawn, nodesWith, operationText, rowOf, valueText } from '../lib/picture.ts';
 
-const columns = ['promised', 'accepted in', 'value'];
-const none: Cell = { text: '–' };
+const ballotText = ({ round, client }: Ballot): string =>
+  `${round}${client.charAt(0).toUpperCase()}`;
 
-const ballotCell = ({ round, client }: Ballot): Cell =>
-  round > 0 ? { text: `${round} ${client}`, group: `${round} ${client}` } : none;
+const valueCell = (value: unknown): Cell => ({
+  text: valueText(value),
+  group: valueText(value),
+  tone: 'solid',
+});
 
-/** CASPaxos: a row for each register of each acceptor. */
-function registerRows(world: World) {
-  return nodesWith<Acceptor>(world, 'cells').flatMap((node) => {
-    const rows = [...node.state.cells.values()].flatMap((bucket) =>
-      [...bucket].map(([key, { promised, accepted }]) => {
-        const value = { text: valueText(accepted.register.value) };
-        return rowOf(node, `key ${key}`, [
-          ballotCell(promised),
-          ballotCell(accepted.ballot),
-          value,
-        ]);
-      }),
-    );
-    const note = node.state.formatted ? '' : 'empty disk';
-    return rows.length > 0 ? rows : [rowOf(node, note, [none, none, none])];
-  });
+function acceptorRow(node: Drawn<Acceptor>) {
+  const registers = [...node.state.cells.values()].flatMap((bucket) => [...bucket.values()]);
+  const note = registers.map(({ promised }) => `promised ${ballotText(promised)}`).join(', ');
+  const values = registers.flatMap(({ accepted }) => accepted.register.value ?? []);
+  return rowOf(node, node.state.formatted ? note : 'empty disk', values.map(valueCell));
 }
 
-function decreeRows(world: World) {
-  const numberCell = (ballot = 0): Cell =>
-    ballot > 0 ? { text: `${ballot}`, group: ballot } : none;
-  return nodesWith<DecreeAcceptor>(world, 'promised').map((node) => {
-    const { promised, accepted } = node.state;
-    const value = { text: valueText(accepted?.value) };
-    return rowOf(node, '', [numberCell(promised), numberCell(accepted?.ballot), value]);
+function ballotsOf(world: World, columns: readonly string[]): Widget {
+  const disks = columns.map((name) => {
+    const records = world.nodes.get(name)?.records as readonly AcceptorRecord[];
+    return records.filter((record) => 'ballot' in record);
   });
+  const ballots = disks
+    .flat()
+    .map(({ ballot }) => ballot)
+    .sort((a, b) => (isBelow(a, b) ? -1 : 1));
+  const rows = [...new Set(ballots.map(ballotText))].slice(-5).map((label) => {
+    const cells = disks.map((records): Cell => {
+      const last = records.findLast(({ ballot }) => ballotText(ballot) === label);
+      if (last?.type === 'acceptance') return valueCell(last.register.value);
+      return { text: last?.type ?? '', tone: 'pending' };
+    });
+    const votes = cells.filter(({ tone }) => tone === 'solid').length;
+    return { label, note: 2 * votes > columns.length ? 'a majority' : '', cells };
+  });
+  return { kind: 'table', title: 'Promises and accepted values, by ballot', columns, rows };
 }
 
 function picture(world: World): readonly Widget[] {
-  const rows = [...registerRows(world), ...decreeRows(world)];
-  return [{ kind: 'table', title: 'Ballots at each acceptor', columns, rows }];
+  const acceptors = nodesWith<Acceptor>(world, 'cells');
+  const proposers = nodesWith<Client>(world, 'attempt').map((node) => {
+    const { attempt } = node.state;
+    return rowOf(
+      node,
+      attempt?.phase.type ?? '',
+      attempt ? [{ text: ballotText(attempt.ballot) }] : [],
+    );
+  });
+  const ofDecree = nodesWith<DecreeAcceptor>(world, 'promised').map((node) =>
+    rowOf(node, `promised ${node.state.promised}`, [valueCell(node.state.accepted?.value)]),
+  );
+  const rows = [...acceptors.map(acceptorRow), ...proposers, ...ofDecree];
+  return [
+    { kind: 'nodes', title: "1A is Alice's ballot in round 1.", rows },
+    ballotsOf(
+      world,
+      acceptors.map(({ name }) => name),
+    ),
+  ];
 }
 
-export const lesson: Lesson = { picture };
+export const lesson: Lesson = {
+  picture,
+  upperNodes: ['alice', 'bob', 'carol'],
+  messageText(message: Message) {
+    if (!('key' in message)) return undefined; // Single-decree Paxos has other messages.
+    const register =
+      'last' in message
+        ? message.last.register
+        : 'register' in message
+          ? message.register
+          : undefined;
+    return register?.value ? `${message.type} ${valueText(register.value)}` : undefined;
+  },
+  operationText: (operation: Operation) =>
+    operation.type === 'cas'
+      ? `${operation.key}=${valueText(operation.to)} if ${valueText(operation.from ?? 'empty')}`
+      : operationText(operation),
+};

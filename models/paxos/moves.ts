@@ -67,22 +67,6 @@ export const complete = (request: Event, ...acceptors: readonly NodeId[]): Moves
   return [request, ...prepare(client, ...acceptors), ...accept(client, ...acceptors)];
 };
 
-/** A client that was idle has a stale round. The refusal of the first acceptor updates it. */
-export const completeAfterRefusal = (
-  request: Event,
-  first: NodeId,
-  ...others: readonly NodeId[]
-): Moves => {
-  const client = (request as { readonly node: NodeId }).node;
-  return [
-    request,
-    deliverRequests(client, 'Prepare', first),
-    deliverReplies(client, 'Refused', first),
-    ...prepare(client, first, ...others),
-    ...accept(client, first, ...others),
-  ];
-};
-
 export const retry = (node: NodeId): Event => ({ type: 'timer', node, timer: 'retry' });
 export const loseDisk = (node: NodeId): Event => ({ type: 'loseDisk', node });
 

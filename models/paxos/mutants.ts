@@ -9,6 +9,16 @@ const proposer = 'impl/paxos/single-decree/proposer.ts';
 
 export const mutants: readonly Mutant[] = [
   {
+    name: 'one acceptor is enough',
+    source: 'the naive design: use whichever replica answers',
+    harm: 'Two clients both fill the same empty register.',
+    code: [
+      patch(client, 'countPromise', 'state.setting.prepareQuorum', '1'),
+      patch(client, 'countAcceptance', 'state.setting.acceptQuorum', '1'),
+    ],
+    demonstration: 'Alice and Bob reach one acceptor each, and both wait',
+  },
+  {
     name: 'a proposer ignores the value that is reported to it',
     source:
       'Lamport, Paxos Made Simple, 2001, section 2.2: phase 2 is free only if nothing was reported',

@@ -23,6 +23,7 @@ export const recorded = {
     "messagesPerTickInOutage": 0.365,
   },
   mutants: {
+    "one acceptor is enough": 1,
     "a proposer ignores the value that is reported to it": 2,
     "an acceptor accepts below its promise": 2,
     "an acceptor with an empty disk takes part": 5,

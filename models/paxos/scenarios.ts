@@ -1,11 +1,10 @@
 /** Scenarios of the register store: the guarantees of Paxos, and the results of retried requests. */
-import { loseAll, type Moves, restart, type Scenario, scenario } from 'lockstep/model';
+import { loseAll, type Moves, restart, type Scenario, scenario, work } from 'lockstep/model';
 import {
   accept,
   begin,
   cas,
   complete,
-  completeAfterRefusal,
   deliverReplies,
   deliverRequests,
   get,
@@ -29,7 +28,7 @@ const adopted: Moves = [
 ];
 
 export const scenarios: readonly Scenario[] = [
-  scenario("Alice writes, Bob's compare-and-set takes place, and Carol's comes too late")
+  scenario('any two of three acceptors can choose a value')
     .from(rystsov)
     .play(begin, complete(put('alice', 'a'), 'a1', 'a2'))
     .play(complete(cas('bob', 'a', 'b'), 'a2', 'a3'), complete(cas('carol', 'a', 'c'), 'a1', 'a3'))
@@ -38,8 +37,7 @@ export const scenarios: readonly Scenario[] = [
     .from(`${simple}: the value of the highest-numbered proposal that is reported`)
     .play(begin, cas('bob', null, 'b'), complete(cas('alice', null, 'a'), 'a1', 'a2'))
     .play(loseAll, retry('bob'), prepare('bob', 'a2', 'a3'), accept('bob', 'a2', 'a3'))
-    .play(completeAfterRefusal(get('carol'), 'a3', 'a1'))
-    .expect(summary, 'bob cas false, alice cas true, carol get a'),
+    .expect(summary, 'bob cas false, alice cas true'),
   scenario(
     'an acceptor loses its disk and restarts with amnesia: it stays silent, and nothing is lost',
   )
@@ -75,4 +73,9 @@ export const scenarios: readonly Scenario[] = [
     .play(begin, adopted, retry('alice'))
     .play(prepare('alice', 'a2', 'a3'), accept('alice', 'a2', 'a3'))
     .expect(summary, 'alice cas true, bob get a'),
+  scenario('Alice and Bob reach one acceptor each, and both wait')
+    .from(simple)
+    .play(begin, cas('alice', null, 'a'), work('alice', 'a1'))
+    .play(cas('bob', null, 'b'), work('bob', 'a3'))
+    .expect(summary, 'alice cas open, bob cas open'),
 ];

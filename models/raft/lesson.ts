@@ -1,6 +1,7 @@
-/** The picture of Raft: the log of each server. */
-import type { Cell, Lesson, Widget } from 'lockstep/model';
+/** The picture of Raft: the role and the log of each server. */
+import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Entry } from '../../impl/raft/command.ts';
+import type { Message } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node/node-state.ts';
 import { type Drawn, nodesWith, operationText, rowOf, toneOf } from '../lib/picture.ts';
 
@@ -34,4 +35,34 @@ export function logsOf(servers: readonly Drawn<Node>[]): Widget {
   return { kind: 'log', title: 'Logs (t1: term 1, solid: committed)', rows };
 }
 
-export const lesson: Lesson = { picture: (world) => [logsOf(nodesWith<Node>(world, 'server'))] };
+function picture(world: World): readonly Widget[] {
+  const servers = nodesWith<Node>(world, 'server');
+  const rows = servers.map((node) => {
+    const { role, currentTerm, log, snapshot, commitIndex } = node.state.server;
+    const commands = log.flatMap((entry, offset) =>
+      entry.command === 'NoOp'
+        ? []
+        : {
+            text: entryText(entry),
+            group: entry.term,
+            tone: toneOf(snapshot.index + offset < commitIndex),
+          },
+    );
+    return rowOf(node, `${roles[role]}, term ${currentTerm}`, commands.slice(-2));
+  });
+  return [{ kind: 'nodes', title: 'Solid: committed.', rows }, logsOf(servers)];
+}
+
+function messageText(message: Message): string {
+  if ('voteGranted' in message) return message.voteGranted ? 'yes' : 'no';
+  if ('success' in message) return message.success ? 'ok' : 'mismatch';
+  if ('entries' in message) return message.entries.map(entryText).join(', ') || 'heartbeat';
+  return message.type.replace(/^Client|Request$/, '');
+}
+
+export const lesson: Lesson = {
+  picture,
+  upperNodes: ['c1', 's1', 'c2', 'c3'],
+  messageText,
+  operationText,
+};

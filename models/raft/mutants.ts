@@ -11,6 +11,13 @@ const node = 'impl/raft/node/node.ts';
 
 export const mutants: readonly Mutant[] = [
   {
+    name: 'the leader confirms a write before it is replicated',
+    source: 'the naive design: asynchronous replication with failover',
+    harm: 'A confirmed write is lost when the leader crashes.',
+    code: [patch(replication, 'replicated', 'isQuorum(server, holders)', 'holders.length > 0')],
+    demonstration: 'the leader crashes with the only copy of a write',
+  },
+  {
     name: 'an entry of an earlier term is committed by counting',
     source: 'Ongaro and Ousterhout 2014, figure 8: what the first descriptions of Raft did',
     harm: 'An entry that was committed and applied is overwritten by a later leader, so an acknowledged write is lost.',

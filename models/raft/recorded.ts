@@ -42,6 +42,7 @@ export const recorded = {
     "messagesPerTickAtRest": 1,
   },
   mutants: {
+    "the leader confirms a write before it is replicated": 1,
     "an entry of an earlier term is committed by counting": 9,
     "a server forgets its vote in a crash": 1,
     "a server votes without comparing logs": 1,

@@ -80,4 +80,9 @@ export const scenarios: readonly Scenario[] = [
     .play(append('c1', '1b'), all, append('c3', '3a'), all, loseAll, restart('s3'), synced('s3'))
     .play(transfer('s1', 's3'), get('c2'), timer('s1', 'heartbeat'), all)
     .expect(outcomes, 'c1 null, c2 null, c1 null, c3 null, c2 "1a2a1b3a"'),
+  scenario('the leader crashes with the only copy of a write')
+    .from('Ongaro and Ousterhout 2014, section 5.3')
+    .play(ready, put('c1', '1a'), work('c1', 's1'), crash('s1'), loseAll, elect('s2', 's3'))
+    .play(get('c2'), timer('c2', 'retry'), work('c2', 's2', 's3'))
+    .expect(outcomes, 'c1 waits, c2 null'),
 ];

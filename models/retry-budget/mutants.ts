@@ -25,7 +25,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'retries have no budget',
-    source: `${sre}, chapter 21`,
+    source: `the naive design: ${sre}, chapter 21`,
     harm: 'A server that is overloaded gets every call several times.',
     code: [
       patch(policy, 'withdraw', 'budget >= retryCost ? budget - retryCost : undefined', 'budget'),

@@ -4,6 +4,7 @@ import {
   crash,
   type FinishedRun,
   lose,
+  type Move,
   type Moves,
   type NodeId,
   type Scenario,
@@ -21,6 +22,10 @@ const finishes = (server: NodeId): Moves => [timer(server, 'work'), deliver];
 const deposit = (body: string): Moves => [ask('dave', body), deliver, ...finishes('s1')];
 /** The timeout or backoff of the client's first call ends. */
 const waitEnds = (client: NodeId) => timer('front', `wait 1 ${client}`);
+const allWaitsEnd: Move = ({ nodes }) =>
+  ['alice', 'bob']
+    .filter((client) => nodes.get('front')?.timers.has(`wait 1 ${client}`))
+    .map(waitEnds);
 
 /** `alice: ok; attempts: 1` */
 function summary({ world }: FinishedRun): string {
@@ -53,8 +58,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('in an outage, two calls pay for one retry')
     .from('Site Reliability Engineering, chapter 21: retry budgets')
     .play(crash('s1'), ask('alice', 'a1'), ask('bob', 'a2'), arrive('Request alice', 'Request bob'))
-    .play(waitEnds('alice'), waitEnds('bob'), waitEnds('alice'), waitEnds('bob'))
-    .play(waitEnds('alice'), deliver)
+    .play(Array(4).fill(allWaitsEnd), deliver)
     .expect(summary, 'alice: info', 'bob: info', 'attempts: 3'),
   scenario('a call with too little time is refused before any work')
     .from('Site Reliability Engineering, chapter 22')

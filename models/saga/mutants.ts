@@ -8,6 +8,20 @@ const sagas = 'Garcia-Molina and Salem 1987';
 
 export const mutants: readonly Mutant[] = [
   {
+    name: 'only the step that failed is rolled back',
+    source: 'the naive design: call one service after the other, and stop at an error',
+    harm: 'A seat and a room stay taken for a trip that was refused.',
+    code: [
+      patch(
+        agencyState,
+        'dueSteps',
+        "compensation === 'reverse' ? open.slice(-1) : open",
+        'open.filter((step) => step === asked)',
+      ),
+    ],
+    demonstration: 'the card is declined, and the steps are compensated in reverse order',
+  },
+  {
     name: 'a compensation before its command leaves no tombstone',
     source: 'the empty rollback and the hanging command of Try-Confirm/Cancel',
     harm: 'A seat stays held for a trip that was cancelled.',

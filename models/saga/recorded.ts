@@ -14,6 +14,7 @@ export const recorded = {
     "messagesPerTickInOutage": 0.34,
   },
   mutants: {
+    "only the step that failed is rolled back": 1,
     "a compensation before its command leaves no tombstone": 2,
     "a timeout is taken for a failure": 1,
     "the pivot can time out": 1,

@@ -1,74 +1,118 @@
-/** The picture of tcp for the study site: each connection's states, both windows of each stream, and the congestion windows. */
-import type { Lesson, Widget, World } from 'lockstep/model';
-import type { Connection } from '../../impl/tcp/connection.ts';
-import { find, gap, isOpening } from './steps.ts';
+/** The picture of TCP: the state of each end, and the numbered bytes of each stream at its sender and its receiver. */
+import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import type { Connection, Received } from '../../impl/tcp/connection.ts';
+import { distance, plus, type Segment } from '../../impl/tcp/segment.ts';
+import type { Operation } from '../../impl/tcp/user.ts';
+import { valueText, withOutput } from '../lib/picture.ts';
+import { find, isOpening } from './steps.ts';
 import { hostOf } from './workload.ts';
 
-type WindowRow = Extract<Widget, { readonly kind: 'window' }>['rows'][number];
-type Span = WindowRow['spans'][number];
+const bytesMax = 8;
 
-const span = (text: string, from: number, to: number, tone: NonNullable<Span['tone']>): Span[] =>
-  to > from ? [{ text, from, to, tone }] : [];
+/** The segments of one direction, from its last SYN on. Numbers are drawn relative to that SYN. */
+function streamOf(
+  { network }: World,
+  { source, dest, port }: Pick<Segment, 'source' | 'dest' | 'port'>,
+) {
+  const all = (network.everSent as readonly Segment[]).filter(
+    (one) => one.source === source && one.dest === dest && one.port === port,
+  );
+  const segments = all.slice(all.findLastIndex(({ type }) => type.startsWith('Syn')));
+  return { segments, isn: segments[0]?.seq ?? 0 };
+}
 
-/** The stream from `host`, with its oldest unacknowledged byte at 0. */
-function streamRows(world: World, host: string, sender: Connection): readonly WindowRow[] {
-  const at = (number: number): number => gap(sender.acked, number);
-  const written = sender.queue.length + (sender.isFinPending ? 1 : 0);
-  const peer = hostOf(world, sender.peer);
-  const receiver = find(peer, { peer: host, port: sender.port });
-  const sending = [
-    ...span('in flight', 0, at(sender.next), 'pending'),
-    ...span('unsent', at(sender.next), written, 'faint'),
+function receivedCell(
+  { unread, buffer, outOfOrder }: Connection,
+  number: number,
+  room: number,
+): Cell {
+  const offset = distance(unread, number);
+  if (offset < buffer.length) return { text: buffer.charAt(offset), group: 0, tone: 'solid' };
+  const early = outOfOrder.get(number);
+  if (early !== undefined) return { text: early, group: 2, tone: 'pending' };
+  return offset < room ? { text: '', group: 0 } : { text: '' };
+}
+
+function bytesOf(world: World, source: string, sender: Connection): readonly Widget[] {
+  const { peer: dest, port, acked, next, queue } = sender;
+  const { segments, isn } = streamOf(world, { source, dest, port });
+  const peer = hostOf(world, dest);
+  const receiver = find(peer, { peer: source, port });
+  if (!peer || !receiver || isOpening(sender) || segments.every(({ bytes }) => !bytes)) return [];
+  const first = Math.max(1, distance(isn, acked) - bytesMax + 2);
+  const numbers = Array.from({ length: bytesMax }, (_, index) => plus(isn, first + index));
+  const sent = numbers.map((number): Cell => {
+    const old = segments.map(({ seq, bytes }) => bytes[distance(seq, number)]).find(Boolean);
+    const text = queue[distance(acked, number)] ?? old;
+    if (text === undefined) return { text: '' };
+    if (distance(acked, number) < 0) return { text, group: 1, tone: 'solid' };
+    return { text, group: 1, tone: distance(next, number) < 0 ? 'pending' : 'faint' };
+  });
+  const read = world.history
+    .filter(({ process, outcome }) => process === dest && outcome?.type === 'ok')
+    .map(withOutput<Operation, Received | null>)
+    .map((one) => (one.peer === source && one.port === port ? one.output?.bytes : ''))
+    .join('');
+  const received = numbers.map((number): Cell => {
+    const offset = distance(receiver.unread, number);
+    return offset < 0
+      ? { text: read.at(offset) ?? '' }
+      : receivedCell(receiver, number, peer.context.setting.bufferBytes);
+  });
+  const rows = [
+    { label: source, first, cells: sent },
+    { label: dest, first, cells: received },
   ];
-  const rows = [{ label: `${host} sends`, note: `window ${at(sender.edge)}`, spans: sending }];
-  // The peer may be in another connection, whose numbers are far away.
-  if (!peer || !receiver || isOpening(receiver) || Math.abs(at(receiver.expected)) > written)
-    return rows;
-  const edge = at(receiver.unread) + peer.context.setting.bufferBytes;
-  const early = [...receiver.outOfOrder.keys()].map(at);
-  const [first, last] = [Math.min(edge, ...early), Math.max(-1, ...early) + 1];
-  const receiving = [
-    ...span('unread', at(receiver.unread), at(receiver.expected), 'solid'),
-    ...span(
-      early.length > 0 ? 'missing' : 'free',
-      at(receiver.expected),
-      first,
-      early.length > 0 ? 'bad' : 'faint',
-    ),
-    ...span('out of order', first, last, 'pending'),
-    ...span('free', Math.max(first, last), edge, 'faint'),
+  return [{ kind: 'log', title: 'Bytes by number (green: buffer, grey: read)', rows }];
+}
+
+function picture(world: World): readonly Widget[] {
+  const hosts = world.protocol.nodes.map((label) => ({
+    label,
+    ends: [...(hostOf(world, label)?.connections.values() ?? [])],
+  }));
+  const rows = hosts.map(({ label, ends }) => ({
+    label,
+    note: ends.map(({ state }) => state).join(', ') || 'CLOSED',
+    cells: ends
+      .flatMap(({ queue, buffer }): Cell[] => [
+        { text: valueText(queue), group: 1, tone: 'pending' },
+        { text: valueText(buffer), group: 0, tone: 'solid' },
+      ])
+      .filter(({ text }) => text !== ''),
+  }));
+  const streams = hosts.flatMap(({ label, ends }) =>
+    ends.flatMap((end) => bytesOf(world, label, end)),
+  );
+  return [
+    { kind: 'nodes', title: 'Dashed: to be acknowledged. Solid: to be read.', rows },
+    ...streams,
   ];
-  return [...rows, { label: `${sender.peer} receives`, spans: receiving }];
+}
+
+function messageText(segment: Segment, world: World): string {
+  const { type, source, dest, port, seq, ack, window, bytes } = segment;
+  if (type === 'Data')
+    return `${distance(streamOf(world, segment).isn, seq)}: "${valueText(bytes)}"`;
+  const { isn } = streamOf(world, { source: dest, dest: source, port });
+  return type === 'Ack'
+    ? `ACK ${distance(isn, ack)}, window ${window}`
+    : type.replace('Ack', '-ACK').toUpperCase();
 }
 
 export const lesson: Lesson = {
-  picture(world) {
-    const ends = world.protocol.nodes.flatMap((host) =>
-      [...(hostOf(world, host)?.connections.values() ?? [])].map((one) => ({ host, one })),
-    );
-    const states = ends.map(({ host, one }) => ({
-      label: host,
-      note: `to ${one.peer}, port ${one.port}`,
-      cells: [
-        { text: one.wasReset ? 'reset' : one.state, group: one.state },
-        { text: one.congestion ? `${Math.floor(one.congestion.window.cwnd)}` : '-' },
-        { text: one.congestion ? `${one.congestion.duplicates}` : '-' },
-      ],
-    }));
-    const down = world.protocol.nodes
-      .filter((host) => hostOf(world, host) === undefined)
-      .map((label) => ({ label, note: 'down', cells: [] }));
-    const streams = ends
-      .filter(({ one }) => !isOpening(one) && one.state !== 'CLOSED')
-      .flatMap(({ host, one }) => streamRows(world, host, one));
-    return [
-      {
-        kind: 'table',
-        title: 'Connections',
-        columns: ['state', 'cwnd', 'dup ACKs'],
-        rows: [...states, ...down],
-      },
-      { kind: 'window', title: 'Bytes, from the oldest unacknowledged one', rows: streams },
+  picture,
+  messageText,
+  contradicts(later, earlier) {
+    const [read, write] = [
+      withOutput<Operation, Received | null>(later).output?.bytes ?? '',
+      earlier.operation as Operation,
     ];
+    const sorted = (bytes: string): string => [...bytes].sort().join('');
+    return write.type === 'write' && read !== write.bytes && sorted(read) === sorted(write.bytes);
   },
+  operationText: (operation: Operation) =>
+    operation.type === 'write' ? `write "${valueText(operation.bytes)}"` : operation.type,
+  outputText: (output: Received | null) =>
+    output ? `"${valueText(output.bytes)}"${output.hasEnded ? ', end' : ''}` : undefined,
 };

@@ -10,6 +10,15 @@ const sender = 'impl/tcp/sender.ts';
 
 export const mutants: readonly Mutant[] = [
   {
+    name: 'bytes are delivered in the order of their arrival',
+    source: 'the naive design: datagrams without sequence numbers',
+    harm: 'The reader gets the bytes in the wrong order.',
+    code: [
+      patch(receiver, 'receive', 'let number = arrived.seq;', 'let number = connection.expected;'),
+    ],
+    demonstration: 'a segment overtakes another one',
+  },
+  {
     name: 'a two-way handshake',
     source: 'Tomlinson, Selecting Sequence Numbers, 1975',
     harm: 'An old duplicate SYN gives the server a connection that no client wants.',

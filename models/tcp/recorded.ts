@@ -19,6 +19,7 @@ export const recorded = {
     "messagesPerTickAtRest": 0.05,
   },
   mutants: {
+    "bytes are delivered in the order of their arrival": 11,
     "a two-way handshake": 1,
     "TIME-WAIT is skipped": 15,
     "a reset is accepted with any sequence number": 1,

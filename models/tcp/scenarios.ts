@@ -4,6 +4,7 @@ import {
   copy,
   giveUp,
   lose,
+  overtake,
   type RecordedOperation,
   type RunCheck,
   type Scenario,
@@ -77,4 +78,9 @@ export const scenarios: readonly Scenario[] = [
     .play(connected, close('alice', 'bob'), exchange, close('bob', 'alice'), arrive('Fin bob'))
     .play(lose('Ack alice'), rtoExpires('bob', 'alice'), exchange)
     .check(lastResults(...both, 'alice close', 'bob close')),
+  scenario('a segment overtakes another one')
+    .from('RFC 9293, section 3.4')
+    .play(connected, write('alice', 'bob', 'abcd'), overtake('Data alice'), exchange)
+    .play(read('bob', 'alice'))
+    .check(lastResults('alice write', 'bob read abcd')),
 ];

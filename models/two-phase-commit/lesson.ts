@@ -1,33 +1,40 @@
-/** The picture of two-phase commit: the phase of each party, and the coordinator's view of it. */
+/** The picture of two-phase commit: the phase of each party, and the records that would survive its crash. */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
-import type { Coordinator } from '../../impl/two-phase-commit/coordinator.ts';
 import type { Participant } from '../../impl/two-phase-commit/participant.ts';
+import type { LogRecord } from '../../impl/two-phase-commit/transaction.ts';
 import { nodesWith, rowOf } from '../lib/picture.ts';
 
-const tones: Readonly<Record<string, Cell['tone']>> = {
-  committed: 'solid',
-  aborted: 'bad',
-  left: 'faint',
-  forgotten: 'faint',
+const looks: Readonly<Record<string, Omit<Cell, 'text'>>> = {
+  prepared: { group: 2 },
+  committed: { group: 0, tone: 'solid' },
+  aborted: { tone: 'bad' },
+  left: { tone: 'faint' },
+  forgotten: { tone: 'faint' },
 };
 
+const cellOf = (text: string): Cell => ({ text, ...(looks[text] ?? { tone: 'pending' }) });
+
 function picture(world: World): readonly Widget[] {
-  const [coordinator] = nodesWith<Coordinator>(world, 'votes');
-  const rows = nodesWith<Participant>(world, 'phase').map((node) => {
+  const parties = nodesWith<Participant>(world, 'phase');
+  const phases = parties.map((node) => {
     const { phase, transaction } = node.state;
-    // After the commit, the coordinator keeps only the votes of readers.
-    const hasAgreed =
-      coordinator?.state.phase === 'committed' && transaction.participants.includes(node.name);
-    const vote = coordinator?.state.votes.get(node.name) ?? (hasAgreed ? 'Yes' : '–');
-    const role = node.name === transaction.coordinator ? 'coordinator' : '';
-    return rowOf(node, phase === 'prepared' ? 'in doubt' : role, [
-      { text: phase, group: phase, tone: tones[phase] ?? 'pending' },
-      { text: vote },
-      { text: coordinator?.state.acks.has(node.name) ? 'Ack' : '–' },
+    const roles = { [transaction.coordinator]: 'coordinator', [transaction.client]: '' };
+    return rowOf(node, roles[node.name] ?? (phase === 'prepared' ? 'in doubt' : 'database'), [
+      cellOf(phase),
     ]);
   });
-  const columns = ['phase', 'vote counted', 'ack counted'];
-  return [{ kind: 'table', title: 'The transaction at each party', columns, rows }];
+  const logs = parties.map(({ name: label }) => {
+    const records = world.nodes.get(label)?.records as readonly LogRecord[];
+    // The first record says only that the node takes part.
+    return {
+      label,
+      cells: records.slice(1).map((one) => cellOf(typeof one === 'string' ? one : one.phase)),
+    };
+  });
+  return [
+    { kind: 'nodes', title: '', rows: phases },
+    { kind: 'queue', title: 'On disk', rows: logs },
+  ];
 }
 
-export const lesson: Lesson = { picture };
+export const lesson: Lesson = { picture, upperNodes: ['client', 'tm'] };

@@ -111,4 +111,14 @@ export const mutants: readonly Mutant[] = [
     harm: 'The data stay locked although a peer knows the outcome.',
     code: [patch(participant, 'inquire', 'targets.indexOf(node) + 1', 'targets.indexOf(node)')],
   },
+  {
+    name: 'each database is told to commit, without a vote',
+    source: 'the naive design: one phase',
+    harm: 'One database commits, and the other loses its part in a crash.',
+    code: [
+      patch(coordinator, 'requestVote', `'Prepare'`, `'Commit'`),
+      patch(participant, 'commit', `'prepared'`, `'working'`),
+    ],
+    demonstration: 'a participant crashes before it has voted',
+  },
 ];

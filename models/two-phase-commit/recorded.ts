@@ -26,5 +26,6 @@ export const recorded = {
     "a participant in doubt times out and aborts": 1,
     "a participant that lost its work in a crash prepares anyway": 1,
     "a participant in doubt never asks its peers": 128,
+    "each database is told to commit, without a vote": 1,
   },
 };

@@ -1,5 +1,16 @@
 /** Scenarios of two-phase commit: its cost without faults, a refusal, and what a party in doubt does. */
-import { type Event, input, type RunCheck, type Scenario, scenario, timer } from 'lockstep/model';
+import {
+  crash,
+  type Event,
+  input,
+  loseAll,
+  type RunCheck,
+  restart,
+  type Scenario,
+  scenario,
+  timer,
+  work,
+} from 'lockstep/model';
 import { answers } from '../lib/atomic-commit.ts';
 
 const call = (type: string): Event => ({ type: 'call', node: 'client', operation: { type } });
@@ -83,4 +94,9 @@ export const scenarios: readonly Scenario[] = [
     .play(ask('rm1', 'tm'), timer('tm', 'decision rm1'), deliver('Commit', 'tm', 'rm1'))
     .play(readAt('rm2'), readAt('rm1'))
     .expect(answers, 'committed, new, new'),
+  scenario('a participant crashes before it has voted')
+    .from('Gray 1978: work that is not prepared is undone at the restart')
+    .play(commit, timer('tm', 'prepare rm1'), timer('tm', 'prepare rm2'), work('tm', 'rm1'))
+    .play(crash('rm2'), loseAll, restart('rm2'), readAt('rm1'), readAt('rm2'))
+    .expect(answers, 'open, fail, old'),
 ];

@@ -64,11 +64,12 @@ export function testWaysIn(site: Site): void {
         const count = Number(figure.querySelector('input')?.max);
         return Array.from({ length: count }, () => {
           const { top = 0 } = figure.querySelector('.bar')?.getBoundingClientRect() ?? {};
-          const logs = [...(figure.querySelector('.log')?.querySelectorAll('tbody tr') ?? [])];
+          const logs = [...figure.querySelectorAll('.node .is .cells')];
           const step = {
             logs: logs.filter((row) => row.getBoundingClientRect().bottom - top < innerHeight)
               .length,
             isCaptioned: figure.querySelector('.event') !== null,
+            caption: figure.querySelector('.now')?.textContent,
             broken: [...figure.querySelectorAll('.broken')]
               .map(({ textContent }) => textContent)
               .join(),
@@ -77,6 +78,8 @@ export function testWaysIn(site: Site): void {
           return step;
         });
       });
+      const incomplete = steps.find(({ broken }) => broken.includes('LeaderCompletenessInv'));
+      expect(incomplete?.caption).toMatch(/lacks the committed/);
       expect(steps.length).toBeLessThanOrEqual(20);
       expect(steps.filter(({ logs, isCaptioned }) => logs !== 3 || !isCaptioned)).toEqual([]);
       expect([steps[0]?.broken, steps.at(-1)?.broken]).toEqual(['', expect.stringMatching(/Inv/)]);

@@ -8,6 +8,7 @@ import { checksOf } from '../../harness/conformance/replay/run.ts';
 import { loadFor } from '../../harness/home.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
+import { historyOf } from '../../study/player/history.ts';
 import { isWhole } from '../effort.ts';
 import { selectedProtocols } from '../selected-protocols.ts';
 
@@ -29,7 +30,14 @@ describe.runIf(isWhole).each(selectedProtocols)('%s', (name) => {
     worlds.push(createWorld(model.refine.protocol, model.refine.options));
     const drawn = new Set(worlds.map((world) => JSON.stringify(picture(world))));
     expect(drawn.size).toBeGreaterThan(3);
-    expect([...drawn].filter((text) => /undefined|NaN|\[object /.test(text))).toEqual([]);
+    const labels = runs.map(({ world }) =>
+      JSON.stringify([
+        historyOf(world, model.lesson),
+        world.network.everSent.map((one) => model.lesson?.messageText?.(one as never, world)),
+      ]),
+    );
+    const texts = model.lesson?.operationText ? [...drawn, ...labels] : [...drawn];
+    expect(texts.filter((text) => /undefined|NaN|\[object /.test(text))).toEqual([]);
   });
 
   test('the comments in its README name scenarios, mutants and charts that exist', async () => {

@@ -52,6 +52,21 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
     expect(await blemishesOf(page)).toEqual([]);
   });
 
+  test('has the messages of a naive design on its first screen', async (context) => {
+    if ((await textsOf(page, 'figure.run small'))[0] !== 'Without the protocol') context.skip();
+    await page.$eval('figure.run .stepper', (stepper) =>
+      stepper.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home' })),
+    );
+    for (const width of [420, 1400]) {
+      await page.setViewport({ width, height: 900 });
+      const bottom = await page.$eval(
+        '.net',
+        (net) => net.getBoundingClientRect().bottom + scrollY,
+      );
+      expect(bottom).toBeLessThan(860);
+    }
+  });
+
   test('opens on a step of the specification, and shows its variables', async () => {
     await follow(page, '#view=explore');
     expect(await textsOf(page, '#stage [data-part=actions] code')).not.toEqual([]);

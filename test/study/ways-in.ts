@@ -64,7 +64,7 @@ export function testWaysIn(site: Site): void {
         const count = Number(figure.querySelector('input')?.max);
         return Array.from({ length: count }, () => {
           const { top = 0 } = figure.querySelector('.bar')?.getBoundingClientRect() ?? {};
-          const logs = [...figure.querySelectorAll('.node .is .cells')];
+          const logs = [...figure.querySelectorAll('[data-node^=s] .is')];
           const step = {
             logs: logs.filter((row) => row.getBoundingClientRect().bottom - top < innerHeight)
               .length,

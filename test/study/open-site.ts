@@ -97,9 +97,12 @@ export async function startFigures(page: Page): Promise<void> {
   for (const figure of await page.$$('figure.run, figure.chart')) {
     const view = await figure.evaluate((each) => each.closest('article[hidden]')?.id);
     if (view !== undefined) await follow(page, `#${view.replace('-', '=')}`);
-    await figure.scrollIntoView();
     await page.waitForFunction(
-      (each) => each.matches('[data-unmatched], [aria-busy=false]'),
+      (each) => {
+        // A figure above that starts may push this one out of view again.
+        each.scrollIntoView();
+        return each.matches('[data-unmatched], [aria-busy=false]');
+      },
       { polling: 20 },
       figure,
     );

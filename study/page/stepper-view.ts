@@ -50,8 +50,8 @@ function sentenceView({ caption, sentence, occasion }: Frame): Markup {
   return markup`<p class="now">${captionMarkup(caption)}</p><p class="event">${event}</p>`;
 }
 
-export function verdictView({ kind, title, words, details }: Verdict): Markup {
-  return markup`<div class="verdict" data-kind="${kind}"><b>${title}</b> ${wordsMarkup(words)}${details && markup`<pre tabindex="0">${details}</pre>`}</div>`;
+export function verdictView({ kind, title, words }: Verdict): Markup {
+  return markup`<div class="verdict" data-kind="${kind}"><b>${title}</b> ${wordsMarkup(words)}</div>`;
 }
 
 function lampsView(lamps: readonly Lamp[]): Markup {

@@ -165,7 +165,7 @@ export interface Counterpart {
   readonly worlds: readonly World[];
 }
 
-export function counterpartOf(
+function counterpartOf(
   { model, session }: Bound,
   faulty: Run,
   settles = false,

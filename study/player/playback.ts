@@ -24,8 +24,6 @@ export interface Verdict {
   /** The kind of failure, as a sentence. */
   readonly title: string;
   readonly words: Words;
-  /** Further lines, such as the operations that contradict each other. */
-  readonly details?: string;
   readonly at?: FalsePlace;
 }
 

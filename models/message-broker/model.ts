@@ -1,5 +1,7 @@
 /** The message broker: what is checked, the expected results, and how much must happen to count as evidence. */
+
 import { defineModel, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { atLeastOnce, settled } from './condition.ts';
 import { fairMapping } from './fair-mapping.ts';
 import { groupMapping } from './group-mapping.ts';
@@ -22,7 +24,7 @@ import {
 } from './scopes.ts';
 import { clusterOf, settings, survivesOf } from './settings.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
+import { checks } from './timed.ts';
 import { anything, appendOnce, once } from './workload.ts';
 
 const refine = {
@@ -65,6 +67,13 @@ export const model = defineModel({
     'MCConsumerGroupLarge.cfg',
     'MCConsumerGroupLiveness.cfg',
     { file: 'MCConsumerGroupDebugTwice.cfg', expect: { violation: 'DebugConsumedOnce' } },
+    ...brokenConfigs({
+      'MCMessageBrokerBrokenOnReceive.cfg': 'NoLossInv',
+      'MCMessageBrokerBrokenCopy.cfg': 'RedriveKeepsIdentityProp',
+      'MCMessageBrokerBrokenSendAgain.cfg': 'OneStateInv',
+      'MCMessageBrokerBrokenForgotten.cfg': 'SettlesProp',
+      'MCConsumerGroupBrokenStaleJoin.cfg': 'OneOwnerInv',
+    }),
   ],
   mapping,
   mappings: [
@@ -73,7 +82,7 @@ export const model = defineModel({
   ],
   invariants,
   stepProperties,
-  timed: timedOf(fixed),
+  checks,
   messageChecks: {},
   fairness: { retransmits: true },
   soak,

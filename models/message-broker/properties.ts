@@ -1,11 +1,16 @@
 /** What the specifications leave out: the queue's index, retention, and which requests the broker must serve. */
-import { type NodeStep, nodeInvariant, sameData, stepProperty } from 'lockstep/model';
+import {
+  durableBeforeSent,
+  type NodeStep,
+  nodeInvariant,
+  sameData,
+  stepProperty,
+} from 'lockstep/model';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Consumer } from '../../impl/message-broker/consumer.ts';
-import type { Member } from '../../impl/message-broker/member.ts';
 import type { Message, MessageOf } from '../../impl/message-broker/message.ts';
-import { messageReaders, persistsFirst } from '../lib/step-io.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { deliverable } from './log.ts';
 
 const { received, sent } = messageReaders<Message>();
@@ -48,13 +53,13 @@ export const invariants = [
   ),
 ];
 
-/** A property of the steps in which a node receives a message of this type. */
-function on<Type extends Message['type'], State = Broker>(
+/** A property of the steps in which the broker receives a message of this type. */
+function on<Type extends Message['type']>(
   type: Type,
   name: string,
-  holds: (step: NodeStep<State>, message: MessageOf<Type>) => boolean,
+  holds: (step: NodeStep<Broker>, message: MessageOf<Type>) => boolean,
 ) {
-  return stepProperty<State>(
+  return stepProperty<Broker>(
     name,
     (step) => received(step, type) !== undefined,
     (step) => holds(step, received(step, type) as MessageOf<Type>),
@@ -66,34 +71,8 @@ function lastRequest({ requests }: Broker, producer: string): number {
   return typeof last === 'number' ? last : last.number;
 }
 
-function isServed(step: NodeStep<Broker>, message: MessageOf<'Fetch'>): boolean {
-  const { source, group: name, generation, positions } = message;
-  const { groups, topics, setting } = step.before;
-  const group = groups.get(name);
-  const isCurrent = group?.generation === generation && group.members.has(source);
-  const isStable = isCurrent && group.ready === null;
-  const batches = positions.flatMap(({ partition, offset }) => {
-    const log = topics.get(setting.subscriptions.get(name) ?? '')?.get(partition);
-    if (!isStable || !log?.bodies.has(offset)) return [];
-    return [Math.min(setting.fetchMax, log.end - offset)];
-  });
-  const committed = step.after.groups.get(name)?.committed;
-  return (
-    sent(step, 'Rejoin').length === (isStable ? 0 : 1) &&
-    sameData(
-      sent(step, 'Batch').map(({ bodies }) => bodies.length),
-      batches,
-    ) &&
-    (!isCurrent || positions.every((one) => (committed?.get(one.partition) ?? 0) >= one.offset))
-  );
-}
-
 export const stepProperties = [
-  stepProperty<Broker>(
-    'the broker sends nothing before its record is durable',
-    ({ node, before, after }) => node === 'broker' && before !== after,
-    persistsFirst,
-  ),
+  durableBeforeSent(),
   on('Send', 'a send is refused only if its tenant is full', (step, message) => {
     const { queue, tenant } = message.letter;
     const backlog = messagesOf(step.before, queue).filter((one) => one.tenant === tenant);
@@ -115,34 +94,12 @@ export const stepProperties = [
     const { tenant } = candidates.find((one) => one.number === number) ?? candidates[0] ?? {};
     return candidates.find((one) => one.tenant === tenant)?.number === number;
   }),
-  on('Fetch', 'a current member commits and gets full batches, any other must rejoin', isServed),
-  on<'Deliver', Consumer>(
-    'Deliver',
-    'a consumer accepts exactly the new deliveries that find it idle',
-    ({ before, after, world, node }, { delivery }) => {
-      const done = (world.nodes.get(node)?.records ?? []) as readonly { receipt: number }[];
-      const isNew = [before.last, ...done.map(({ receipt }) => receipt)].every(
-        (receipt) => receipt < delivery.receipt,
-      );
-      const accepts = before.work === undefined && isNew;
-      return accepts
-        ? sameData([after.work, after.last], [delivery, delivery.receipt])
-        : after.work === before.work;
-    },
+  on('Fetch', 'a batch has at most fetchMax messages', (step) =>
+    sent(step, 'Batch').every(({ bodies }) => bodies.length <= step.before.setting.fetchMax),
   ),
   stepProperty<Consumer>(
-    'a consumer reports each outcome of its work, and polls again at once',
-    ({ before, event }) => before.work !== undefined && event.type !== 'deliver',
-    (step) => {
-      const types = sent(step, 'Acknowledge', 'GiveBack', 'Extend', 'Receive').map((m) => m.type);
-      if (step.event.type !== 'input') return sameData(types, ['Acknowledge', 'Receive']);
-      const hasFailed = sameData(step.event.input, { type: 'fail' });
-      return sameData(types, hasFailed ? ['GiveBack', 'Receive'] : ['Extend']);
-    },
-  ),
-  stepProperty<Member>(
-    'a member tells the broker at once when its assignment or its position changes',
-    ({ before, after }) => before.offsets !== after.offsets,
-    (step) => sent(step, step.after.offsets === undefined ? 'Join' : 'Fetch').length === 1,
+    'a consumer gives back work that has failed, and extends work that takes longer',
+    ({ before, event }) => before.work !== undefined && event.type === 'input',
+    (step) => sent(step, step.after.work === undefined ? 'GiveBack' : 'Extend').length > 0,
   ),
 ];

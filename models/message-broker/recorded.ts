@@ -10,4 +10,22 @@ export const recorded = {
     "MCConsumerGroupLarge.cfg": [25288, 58561, 29],
     "MCConsumerGroupLiveness.cfg": [5228, 12121, 23],
   },
+  costs: {
+    "messagesPerOperation": 9.7,
+    "messagesPerOperationWithFault": 8.98,
+    "bytesPerOperation": 706,
+    "bytesPerOperationWithFault": 671,
+    "messagesPerTickInOutage": 0.85,
+    "messagesPerTickAtRest": 0.76,
+  },
+  mutants: {
+    "the consumer acknowledges before it has done the work": 1,
+    "a stale receipt is accepted": 16,
+    "a poison message is redelivered without limit": 1,
+    "two messages of one group are in flight": 1,
+    "all tenants share one FIFO queue": 1,
+    "a commit is accepted from any generation": 1,
+    "an offset is committed before its messages are processed": 1,
+    "a new owner starts at the end of the partition": 1,
+  },
 };

@@ -1,9 +1,10 @@
 /** The clusters in which the broker is checked. */
+
 import type { Protocol } from 'lockstep/model';
+import { withSetup } from 'lockstep/model';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Ticks } from '../../impl/message-broker/message.ts';
 import { messageBroker } from '../../impl/message-broker/message-broker.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
 
 type Pair = readonly [string, string];
 
@@ -77,19 +78,22 @@ export function protocolFor(cluster: Cluster, numbersAtOnce = 2): Protocol {
     ['erin', queues[0]],
     ['frank', queues[1]],
   ] as const;
-  return messageBroker({
-    ...withoutDefaults({ partitions, backlogMax, fetchMax }, { partitions: 3, fetchMax: 8 }),
+  const protocol = messageBroker({
+    partitions,
+    backlogMax,
+    fetchMax,
     broker: 'broker',
     receivesMax,
     quota,
     weights: new Map([[cluster.tenants[0], cluster.weight]]),
-    ticks: withoutDefaults(cluster.ticks, documentedTicks),
+    ticks: cluster.ticks,
     producers,
     consumers: new Map(uses === 'topics' ? [] : consumers),
     members: membersOf(cluster),
     subscriptions: subscriptionsOf(cluster),
     numbersAtOnce,
   });
+  return withSetup(protocol, cluster);
 }
 
 export const replayed = protocolFor(fixed);

@@ -1,7 +1,6 @@
 /** The settings that random histories and the soak draw. Every option varies. */
 import { defineSettings, type FastCheck, similarNames, type World } from 'lockstep/model';
 import { type Cluster, documentedTicks, fixed, protocolFor } from './scopes.ts';
-import { timedOf } from './timed.ts';
 
 const otherTicks = { visibility: 18, work: 3, ask: 6, retry: 8, heartbeat: 12, session: 29 };
 
@@ -45,7 +44,6 @@ export const settings = defineSettings({
   draw: (fc) => drawCluster(fc, 'queues', 'topics'),
   scope: (cluster) => ({
     protocol: protocolFor(cluster),
-    timed: timedOf(cluster),
     survives: survivesOf(cluster),
     constants: {
       MaxReceive: cluster.receivesMax,

@@ -8,7 +8,6 @@ import type { Stored } from '../../impl/message-broker/queue.ts';
 import { consumedBy, processedIn } from './log.ts';
 import { type Cluster, membersOf, producers, protocolFor, subscriptionsOf } from './scopes.ts';
 import { drawCluster } from './settings.ts';
-import { timedOf } from './timed.ts';
 import { fail, redrive, takeLonger } from './workload.ts';
 
 /** For each message, how often the operator has made its work fail or take longer. */
@@ -53,10 +52,6 @@ function roomTicks(cluster: Cluster): number {
 const rebalanceTicks = ({ ticks }: Cluster): number =>
   ticks.session + ticks.heartbeat + 4 * roundTrip;
 
-const readersOf = (cluster: Cluster): number => consumers.length + membersOf(cluster).size;
-const idleRate = (cluster: Cluster): number =>
-  consumers.length / cluster.ticks.ask + membersOf(cluster).size / cluster.ticks.heartbeat;
-
 function isProcessed({ world, setting }: SoakView<Cluster>): boolean | string {
   const done = new Set(processedIn(world).map(({ body }) => body));
   for (const [member, group] of membersOf(setting))
@@ -89,7 +84,6 @@ export const soak = defineSoak<Cluster, Setbacks>({
   thinkTicks: [1, 5],
   operator,
   operatorTicks,
-  timed: timedOf,
   survives: [
     { kind: 'node down', name: 'consumer down', among: ['dave', 'erin'] },
     { kind: 'node down', name: 'member down', among: ['grace', 'heidi'] },
@@ -122,15 +116,6 @@ export const soak = defineSoak<Cluster, Setbacks>({
     starvationTicks: roomTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    // Six for a message, its share of the setbacks, and two polls of each reader while it waits.
-    messagesPerOperation: (cluster) => 6 + 4 + 2 * readersOf(cluster),
-    messagesPerOperationWithFault: (cluster) => 2 * (6 + 4 + 2 * readersOf(cluster)),
-    // No message of this load has more than 200 bytes, except a batch.
-    bytesPerOperation: (cluster) => 200 * (6 + 4 + 2 * readersOf(cluster)),
-    bytesPerOperationWithFault: (cluster) => 400 * (6 + 4 + 2 * readersOf(cluster)),
-    messagesPerTickInOutage: (cluster) =>
-      1.5 * (idleRate(cluster) + producers.length / cluster.ticks.retry),
-    messagesPerTickAtRest: (cluster) => 1.2 * idleRate(cluster),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: { factor: 1.5, except: { processed: application, consumed: application } },

@@ -1,0 +1,54 @@
+/** The broker's options, and its older snapshots. */
+
+import { expect, test } from 'vitest';
+import { arrive, createWorld } from '../../../harness/model-api.ts';
+import { brokerProgram } from '../../../impl/message-broker/broker.ts';
+import type { Broker } from '../../../impl/message-broker/broker-state.ts';
+import type { BrokerRecord } from '../../../impl/message-broker/message.ts';
+import { defaultTopicOptions } from '../../../impl/message-broker/message.ts';
+import { messageBroker, type Parties } from '../../../impl/message-broker/message-broker.ts';
+import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
+import { logOf } from '../../../models/message-broker/log.ts';
+import { replayed } from '../../../models/message-broker/scopes.ts';
+import { send } from '../../../models/message-broker/workload.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
+
+const sends = ['a', 'b'].flatMap((body) => [send('alice', body), ...arrive('Send', 'Sent')]);
+
+test('a snapshot without topics and groups still opens', () => {
+  const { world } = playedOrThrow(createWorld(replayed), sends);
+  const state = world.nodes.get('broker')?.state as Broker;
+  const program = brokerProgram(state.setting);
+  const [{ topics: _, groups: __, ...old }] = program.compacted(
+    'broker',
+    logOf(world),
+  ) as unknown as [Broker];
+  expect(program.start('broker', [old as unknown as BrokerRecord], new Map()).state).toEqual(state);
+});
+
+const smallest: Parties = {
+  broker: 'broker',
+  receivesMax: 1,
+  quota: 1,
+  producers: ['alice'],
+  consumers: new Map(),
+};
+
+test('options have their documented defaults, and invalid ones are refused', () => {
+  expect(defaultTopicOptions).toMatchObject({ partitions: 3, backlogMax: 1_000, fetchMax: 8 });
+  expectRefusedOptions(
+    (options: Partial<Parties>) => messageBroker({ ...smallest, ...options }),
+    [
+      [{ receivesMax: 0 }, 'receivesMax'],
+      [{ quota: 0 }, 'quota'],
+      [{ partitions: 0 }, 'partitions'],
+      [{ backlogMax: 0 }, 'backlogMax'],
+      [{ fetchMax: 0 }, 'fetchMax'],
+      [{ ticks: { visibility: 0 } }, 'visibility'],
+      [{ weights: new Map([['noisy', 0]]) }, 'weight'],
+      [{ members: new Map([['grace', 'billing']]) }, 'has no subscription'],
+      [{ producers: ['broker'] }, 'two nodes have one name'],
+    ],
+    [{ partitions: 1, backlogMax: 1, fetchMax: 1 }],
+  );
+});

@@ -1,22 +1,19 @@
 /** Live migration: the configurations, mapping, scopes and minimum evidence of its verification. */
+
 import { defineModel, kv, usualFaults } from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
-import { comparisonScenarios } from './comparison-scenarios.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
-import { ignoresEarlierPhases, migratorProperties } from './migrator-properties.ts';
 import { mutants } from './mutants.ts';
-import { optionScenarios } from './option-scenarios.ts';
 import { servers } from './projection.ts';
-import { invariants, storeProperties } from './properties.ts';
+import { ignoresEarlierPhases, invariants, stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { storageScenarios } from './storage-scenarios.ts';
-import { timed } from './timed.ts';
 import { anything, backAndForth, calls, settled } from './workload.ts';
 
 const nodes = { ...servers, instances: ['i1', 'i2', 'i3'] };
@@ -57,16 +54,24 @@ export const model = defineModel({
       file: 'MCOrderedMigrationDebugReturn.cfg',
       expect: { violation: 'DebugNoReturn', states: 19 },
     },
+    ...brokenConfigs({
+      'MCDualWriteBrokenCrash.cfg': 'StoresAgreeInv',
+      'MCOrderedMigrationBrokenReadsFirst.cfg': 'RefinesOneTable',
+      'MCOrderedMigrationBrokenUnverified.cfg': 'StoresAgreeInv',
+      'MCOrderedMigrationBrokenLatePhase.cfg': 'PhasesMonotoneProp',
+      'MCOrderedMigrationBrokenForgetful.cfg': 'MigrationCompletesProp',
+      'MCOrderedMigrationBrokenAnyLag.cfg': 'SwitchIsShortInv',
+      'MCOrderedMigrationBrokenOneSided.cfg': 'RowVersionGuardInv',
+    }),
   ],
   mapping,
   invariants,
-  stepProperties: [...storeProperties, ...migratorProperties, ignoresEarlierPhases],
+  stepProperties: [...stepProperties, ignoresEarlierPhases],
   messageChecks: {},
   fairness: {
     retransmits: true,
     waived: { Forward: 'the phases off, ready and reverse last until the operator ends them' },
   },
-  timed,
   soak,
   replay: {
     config: 'MCOrderedMigrationReplay.cfg',
@@ -97,7 +102,7 @@ export const model = defineModel({
       'crash in the middle of a step': 7,
     },
   },
-  scenarios: [...scenarios, ...comparisonScenarios, ...storageScenarios, ...optionScenarios],
+  scenarios,
   mutants,
   mutationScore: 'reported',
   lesson,

@@ -10,7 +10,6 @@ import { recoveredState } from '../lib/recovered-state.ts';
 export const servers = { x: 'x', y: 'y', migrator: 'migrator' };
 
 export const isStore = (node: string): boolean => node === 'x' || node === 'y';
-export const isInstance = (node: string): boolean => node !== 'migrator' && !isStore(node);
 
 export function recordsOf<T>({ nodes }: World, name: string): readonly T[] {
   return (nodes.get(name)?.records ?? []) as readonly T[];

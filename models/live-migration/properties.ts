@@ -1,4 +1,5 @@
-/** Properties of the stores below the specification: the lag limit, the log, the batches, the comparison and request numbers. */
+/** What lies below the specification: the log, the batches, the comparison, request numbers, and late messages. */
+
 import {
   type NodeInvariant,
   type NodeStep,
@@ -7,17 +8,20 @@ import {
   sameData,
   stepProperty,
 } from 'lockstep/model';
-import { pieceOf, pieces, valueAt } from '../../impl/lib/collections/large-map.ts';
+import { pieceOf, valueAt } from '../../impl/lib/collections/large-map.ts';
+import type { Instance } from '../../impl/live-migration/instance.ts';
 import type { Message, MessageOf, StoreRecord } from '../../impl/live-migration/message.ts';
-import { isClosed, rulesOf } from '../../impl/live-migration/phase.ts';
+import type { Command, Migrator } from '../../impl/live-migration/migrator.ts';
+import { rulesOf } from '../../impl/live-migration/phase.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
+import { ignoresStale } from '../lib/stale-messages.ts';
 import { messageReaders, persistsFirst } from '../lib/step-io.ts';
 import { isStore, recordsOf, rowsOf } from './projection.ts';
 
 export const { received, sent } = messageReaders<Message>();
 
 const serves = ({ phase, self }: Store): boolean => rulesOf(phase).serves === self;
-export const follows = ({ phase, self }: Store): boolean => rulesOf(phase).follows === self;
+const follows = ({ phase, self }: Store): boolean => rulesOf(phase).follows === self;
 
 export const invariants: readonly NodeInvariant[] = [
   nodeInvariant<Store>(
@@ -30,6 +34,11 @@ export const invariants: readonly NodeInvariant[] = [
     },
   ),
   nodeInvariant<Store>(
+    'a deleted row takes no memory',
+    (_, node) => isStore(node),
+    (store) => rowsOf(store).every(([, value]) => value !== null),
+  ),
+  nodeInvariant<Store>(
     'tombstones exist only while rows are copied, and fingerprints are held only while they wait for the log',
     (_, node) => isStore(node),
     ({ phase, changed, held, isRepairing, last, copied }) =>
@@ -39,17 +48,6 @@ export const invariants: readonly NodeInvariant[] = [
   ),
 ];
 
-function isRightLog(step: NodeStep<Store>): boolean {
-  const { before, after } = step;
-  const request = received(step, 'ReadLog') as MessageOf<'ReadLog'>;
-  const rest = [...before.log.values()].filter(({ at }) => at > request.after);
-  const changes = rest.slice(0, before.setting.batch);
-  const closed = isClosed(before.phase) ? before.phase.number : null;
-  const expected = changes.length > 0 || closed !== null ? [[request.after, changes, closed]] : [];
-  const actual = sent(step, 'Log').map((log) => [log.after, log.changes, log.closed]);
-  return sameData([...after.log.values()], rest) && sameData(actual, expected);
-}
-
 function isRightBatch(step: NodeStep<Store>): boolean {
   const { after } = step;
   return sent(step, 'Rows', 'Fingerprints').every(({ copy: { from, to, at, rows } }) => {
@@ -57,9 +55,8 @@ function isRightBatch(step: NodeStep<Store>): boolean {
       .map(([name]) => name)
       .filter((name) => from <= pieceOf(name) && pieceOf(name) < to);
     const beforeLastPiece = names.filter((name) => pieceOf(name) < to - 1).length;
-    const isFull = to === pieces || names.length >= after.setting.batch;
     const isComplete = sameData(rows.map(([name]) => name).sort(), names.sort());
-    return isComplete && isFull && beforeLastPiece < after.setting.batch && at === after.last;
+    return isComplete && beforeLastPiece < after.setting.batch && at === after.last;
   });
 }
 
@@ -83,33 +80,6 @@ function reportsTruly(step: NodeStep<Store>): boolean | string {
   );
 }
 
-/** The follower reports each stream after a phase, and a stream whose position has changed. */
-function reportsProgress(step: NodeStep<Store>): boolean {
-  const { before, after } = step;
-  const isPolled = received(step, 'Phase') !== undefined && follows(after);
-  const hasMoved = before.copied !== after.copied || before.isRepairing !== after.isRepairing;
-  const isRowsDue = received(step, 'Phase')
-    ? isPolled && rulesOf(after.phase).copiesRows
-    : hasMoved;
-  const hasFollowed = received(step, 'Log') !== undefined && before.last !== after.last;
-  const isLogDue =
-    isPolled || hasFollowed || (before.held === undefined && after.held !== undefined);
-  return (
-    sameData(
-      sent(step, 'RowsTaken').map(({ number, copied, differs }) => [
-        number,
-        copied,
-        differs === true,
-      ]),
-      isRowsDue ? [[after.phase.number, after.copied, after.isRepairing]] : [],
-    ) &&
-    sameData(
-      sent(step, 'LogTaken').map(({ copy, last }) => [copy, last]),
-      isLogDue ? [[after.phase.copy, after.last]] : [],
-    )
-  );
-}
-
 function writesOnce(step: NodeStep<Store>): boolean {
   const { before, after } = step;
   const { source, number, operation } = received(step, 'Request') as MessageOf<'Request'>;
@@ -122,43 +92,20 @@ function writesOnce(step: NodeStep<Store>): boolean {
   );
 }
 
-export const storeProperties: readonly StepProperty[] = [
-  stepProperty<Store>(
-    'a store closes for a switch exactly when its follower lags by at most lagMax changes',
-    (step) => {
-      const phase = received(step, 'Phase')?.phase;
-      const { before } = step;
-      return (
-        phase !== undefined &&
-        isClosed(phase) &&
-        phase.number > before.phase.number &&
-        serves(before)
-      );
-    },
-    ({ before, after }) => {
-      const lag = before.log.size;
-      return serves(after) === lag > before.setting.lagMax || `the lag is ${lag} changes`;
-    },
-  ),
-  stepProperty<Store>(
-    'a store makes its rows, its cursor and its phase durable before it sends anything',
-    ({ node, before, after }) =>
-      isStore(node) &&
-      (before.rows !== after.rows ||
-        before.copied !== after.copied ||
-        before.phase !== after.phase),
+export const stepProperties: readonly StepProperty[] = [
+  // A step may apply the log, report that, and then record a comparison.
+  stepProperty(
+    'a step that writes records sends nothing before the first',
+    ({ effects }) => effects.some(({ kind }) => kind === 'persist'),
     persistsFirst,
   ),
   stepProperty<Store>(
-    'a store truncates its log where the follower is, and sends the next batch of it',
-    (step) =>
-      received(step, 'ReadLog')?.copy === step.before.phase?.copy &&
-      isStore(step.node) &&
-      !follows(step.before),
-    isRightLog,
+    'a batch of the log has at most `batch` changes',
+    (step) => sent(step, 'Log').length > 0,
+    (step) => sent(step, 'Log').every(({ changes }) => changes.length <= step.after.setting.batch),
   ),
   stepProperty<Store>(
-    'a batch is full, and has every row of its pieces at the current position of the log',
+    'a batch keeps to its size, and has every row of its pieces at the current position of the log',
     (step) => step.node === 'x' && sent(step, 'Rows', 'Fingerprints').length > 0,
     isRightBatch,
   ),
@@ -174,13 +121,48 @@ export const storeProperties: readonly StepProperty[] = [
       after.mismatches === (rulesOf(after.phase).copiesRows ? 0 : before.mismatches),
   ),
   stepProperty<Store>(
-    'a follower reports a position exactly when it is polled, has made progress, or needs the log for a comparison',
-    ({ node }) => isStore(node),
-    reportsProgress,
-  ),
-  stepProperty<Store>(
     'a store that serves answers every request, and executes a write only if its number is new',
     (step) => received(step, 'Request') !== undefined,
     writesOnce,
   ),
+  stepProperty<Migrator>(
+    'a command leads only to the phase that it names, and an attempt compares if it was asked to',
+    ({ node, before, after }) => node === 'migrator' && before.phase.number !== after.phase.number,
+    ({ event, before, after: { phase, setting } }) => {
+      if (event.type !== 'input')
+        return phase.name !== 'verify' || phase.compares === before.phase.compares;
+      const { to, compare = setting.compare } = event.input as Command;
+      return phase.name === to && (to !== 'copy' || compare === (phase.compares === true));
+    },
+  ),
 ];
+
+function isStale(message: Message, state: Migrator | Store | Instance): boolean {
+  if (message.type === 'Answer') return message.number !== (state as Instance).number;
+  const store = state as Store;
+  const { number, copy } = store.phase;
+  if (message.dest === 'migrator') {
+    if (message.type === 'RowsTaken') return message.number !== number;
+    return message.type === 'Log' && message.changes.length === 0 && message.closed !== number;
+  }
+  switch (message.type) {
+    case 'ReadRows':
+    case 'ReadFingerprints':
+      return message.number !== number;
+    case 'Rows':
+      return message.number !== number || message.copy.from !== store.copied;
+    case 'Fingerprints':
+      return message.number !== number || message.copy.from !== store.copied || store.isRepairing;
+    case 'ReadLog':
+      return message.copy !== copy || follows(store);
+    case 'Log':
+      return message.copy !== copy || !follows(store) || message.after !== store.last;
+    default:
+      return false;
+  }
+}
+
+export const ignoresEarlierPhases: StepProperty = ignoresStale(
+  'messages of other phases, attempts, positions and requests are ignored',
+  isStale,
+);

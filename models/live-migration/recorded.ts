@@ -11,4 +11,22 @@ export const recorded = {
     "MCOrderedMigrationCompare.cfg": [616, 2083, 18],
     "MCDualWrite.cfg": [3, 3, 3],
   },
+  costs: {
+    "messagesPerOperation": 3.91,
+    "messagesPerOperationWithFault": 2.43,
+    "bytesPerOperation": 300,
+    "bytesPerOperationWithFault": 180,
+    "messagesPerTickInOutage": 2.91,
+    "messagesPerTickAtRest": 0.4,
+  },
+  mutants: {
+    "instances write to both stores": 1,
+    "the backfill overwrites a newer row": "soak",
+    "a deletion leaves no tombstone": "soak",
+    "the cutover does not wait for the rest of the log": "soak",
+    "the fence is kept in memory": 1,
+    "the new store keeps no log for a rollback": 47,
+    "request numbers are not copied": 1,
+    "the verifier compares while writes are in flight": 12,
+  },
 };

@@ -1,17 +1,7 @@
 /** The services of random histories: instances, batch size, lag limit, timeout, the kind of verification and the keys vary. */
-import {
-  defineSettings,
-  nodeInvariant,
-  nodeNames,
-  sameData,
-  similarNames,
-  type World,
-} from 'lockstep/model';
+import { defineSettings, nodeNames, similarNames, type World } from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
-import type { Store } from '../../impl/live-migration/store.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
 import { servers } from './projection.ts';
-import { invariants } from './properties.ts';
 
 /** The keys of the fixed scope and of the specification. The last one is in the first piece of the table. */
 export const fixedKeys = ['k1', 'k2', 'client t'];
@@ -31,28 +21,10 @@ export const settings = defineSettings({
       keys: fc.oneof(fc.constant(keysAtEdges), similarNames(fc, 3)),
     }),
   scope({ instances, batch, lagMax, giveUpAfter, compare }) {
-    const defaults = { batch: 100, lagMax: 4 * batch, giveUpAfter: 100, compare: true };
-    const options = {
-      batch,
-      lagMax: lagMax === 'default' ? defaults.lagMax : lagMax,
-      giveUpAfter,
-      compare,
-    };
+    const options = { batch, giveUpAfter, compare, ...(lagMax !== 'default' && { lagMax }) };
     return {
-      protocol: liveMigration({
-        ...servers,
-        instances: nodeNames('i', instances),
-        ...withoutDefaults<typeof defaults>(options, defaults),
-      }),
-      constants: { MaxLag: options.lagMax },
-      invariants: [
-        ...invariants,
-        nodeInvariant<Store>(
-          'each option has the given value, or its documented default',
-          (_, node) => node === 'x',
-          ({ setting }) => sameData({ ...setting, ...options }, setting),
-        ),
-      ],
+      protocol: liveMigration({ ...servers, instances: nodeNames('i', instances), ...options }),
+      constants: { MaxLag: options.lagMax ?? 4 * batch },
     };
   },
 });

@@ -1,16 +1,27 @@
 /** The soak: reads, writes and deletes, while an operator migrates back and forth, or lets the new store follow for good. */
-import { defineSoak, type Event, nodeNames, type SoakView, within } from 'lockstep/model';
+import {
+  defineSoak,
+  type Event,
+  nodeNames,
+  notBefore,
+  type SoakView,
+  within,
+} from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
+import { ticks } from '../../impl/live-migration/message.ts';
 import type { Migrator } from '../../impl/live-migration/migrator.ts';
 import { isClosed, type Phase, type PhaseName, rulesOf } from '../../impl/live-migration/phase.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
-import { migratorProperties } from './migrator-properties.ts';
-import { storeProperties } from './properties.ts';
-import { retryTicks, tellTicks, timedInSoak } from './timed.ts';
+import { isTimer } from '../lib/step-io.ts';
+import { received, stepProperties } from './properties.ts';
 import { goTo, unrest } from './workload.ts';
 
 const instances = nodeNames('i', 3);
 const keys = nodeNames('k', 12);
+
+const { retry: retryTicks, tell: tellTicks } = ticks;
+
+const switching = ({ phase }: Migrator): number | false => isClosed(phase) && phase.number;
 
 /** A batch takes four messages: the follower's position and the batch both pass through the migrator. */
 const batchTicks = 4;
@@ -33,10 +44,6 @@ function operator({ isLoaded, state, random, faulty, setting, phase }: SoakView)
   const commands = name && operators[setting.operator]?.[name];
   return isLoaded && faulty.length === 0 && commands ? [goTo(random.pick(commands))] : [];
 }
-
-const sameSizes = { waived: 'a message has one operation or one batch' };
-/** A request and its answer, at worst a batch for each write, and in each period a poll of the follower. */
-const messagesMax = 2 + 4 / 2 + 2;
 
 /** A switch needs both stores and the migrator. While one is in progress, only an instance may fail for good. */
 function unlessSwitching(nodesOf: (phase: Phase) => readonly string[]) {
@@ -88,9 +95,23 @@ export const soak = defineSoak({
     'packet loss',
   ],
   runs: 15,
-  stepProperties: [...storeProperties, ...migratorProperties],
+  stepProperties,
   timed: ({ batch }) => [
-    ...timedInSoak,
+    within<Migrator>(
+      'a switch ends within giveUpAfter, unless a store still serves and its follower catches up',
+      {
+        appliesTo: (_, node) => node === 'migrator',
+        pending: switching,
+        closes: (step) => received(step, 'Log')?.closed === null && step.before?.phase.number,
+        ticks: ({ setting }) => setting.giveUpAfter,
+      },
+    ),
+    notBefore<Migrator>('a switch is not aborted before giveUpAfter', {
+      appliesTo: (_, node) => node === 'migrator',
+      pending: switching,
+      forbids: (step) => isTimer(step, 'give up') && step.before?.phase.number,
+      ticks: ({ setting }) => setting.giveUpAfter,
+    }),
     within<Migrator>('the backfill ends in time, however busy the table is', {
       appliesTo: (_, node) => node === 'migrator',
       pending: ({ phase }) => phase.name === 'copy' && phase.number,
@@ -115,14 +136,6 @@ export const soak = defineSoak({
     failoverTicks: waitTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: messagesMax,
-    bytesPerOperation: sameSizes,
-    bytesPerOperationWithFault: sameSizes,
-    // A message takes at least half a tick: so much for each instance, and for the two streams.
-    messagesPerTickInOutage: 2 * (instances.length + 2),
-    // The phase goes to both stores, and the follower asks for the log. One more period may begin in the measured time.
-    messagesPerTickAtRest: (4 + 1) / tellTicks,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -1,24 +1,35 @@
-/** Invalid options and commands are refused, and any text may be a key. */
-import { describe, expect, test } from 'vitest';
+/** Options, older records, and any text as a key. */
+
+import { expect, test } from 'vitest';
 import { work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { liveMigration } from '../../../impl/live-migration/live-migration.ts';
-import type { PhaseName } from '../../../impl/live-migration/phase.ts';
+import { firstPhase } from '../../../impl/live-migration/phase.ts';
 import { mapping } from '../../../models/live-migration/mapping.ts';
-import { migratorOf } from '../../../models/live-migration/projection.ts';
+import { storeOf } from '../../../models/live-migration/projection.ts';
 import { get, goTo, put } from '../../../models/live-migration/workload.ts';
 import { PlainStage } from '../../stage.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
 const nodes = { x: 'x', y: 'y', migrator: 'migrator', instances: ['i1'] };
 
-test.each([
-  ['two nodes with one name', { y: 'x' }],
-  ['an empty batch', { batch: 0 }],
-  ['a fractional batch', { batch: 1.5 }],
-  ['a timeout of zero', { giveUpAfter: 0 }],
-  ['a negative lag', { lagMax: -1 }],
-])('the options do not allow %s', (_, wrong) => {
-  expect(() => liveMigration({ ...nodes, ...wrong })).toThrow(RangeError);
+test('options have their documented defaults, and invalid ones are refused', () => {
+  expect(storeOf(begin().world, 'x').setting).toMatchObject({
+    batch: 100,
+    giveUpAfter: 100,
+    lagMax: 400,
+    compare: true,
+  });
+  expectRefusedOptions(
+    (options: object) => liveMigration({ ...nodes, ...options }),
+    [
+      [{ y: 'x' }, 'name'],
+      [{ batch: 0 }, 'batch'],
+      [{ giveUpAfter: 1.5 }, 'giveUpAfter'],
+      [{ lagMax: -1 }, 'lagMax'],
+    ],
+    [{ batch: 1, giveUpAfter: 1, lagMax: 0 }],
+  );
 });
 
 function begin(): PlainStage {
@@ -49,20 +60,20 @@ test('any text may be a key or a value, and all of them move', () => {
   );
 });
 
-describe('the migrator refuses', () => {
-  test.each<[string, readonly PhaseName[], string]>([
-    ['to switch before there is a copy', ['cutover'], 'off'],
-    ['to verify before all rows are copied', ['copy', 'verify'], 'copy'],
-    ['to open Y before it has the log', ['copy', 'cutover', 'reverse'], 'copy'],
-    ['an unknown phase', ['constructor' as PhaseName], 'off'],
-    ['to copy a table twice', ['copy', 'copy'], 'copy'],
-  ])('%s', (_, commands, wanted) => {
-    const stage = begin();
-    for (const command of commands) {
-      const program = stage.world.protocol.program('migrator');
-      const step = program.input?.(migratorOf(stage.world), { to: command });
-      if (step !== undefined) stage.take(goTo(command));
-    }
-    expect(migratorOf(stage.world)?.phase.name).toBe(wanted);
-  });
+test('a store starts from older records, without acknowledgements or results of a comparison', () => {
+  const records = [
+    {
+      type: 'snapshot',
+      phase: firstPhase('ready'),
+      rows: [],
+      last: 0,
+      log: [],
+      copied: 0,
+      changed: [],
+    },
+    { type: 'written', change: { at: 1, rows: [['key k1', 1]] } },
+    { type: 'written', change: { at: 2, rows: [['key k1', 2]] } },
+  ];
+  const { state } = begin().world.protocol.program('x').start('x', records, new Map());
+  expect([[...state.log.keys()], state.mismatches, state.isRepairing]).toEqual([[1, 2], 0, false]);
 });

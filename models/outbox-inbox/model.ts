@@ -1,14 +1,15 @@
 /** Outbox and inbox: what is checked, the expected results, and how much must happen to count as evidence. */
+
 import { defineModel, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { exactlyOnce, settled } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { propertiesOf } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
-  fixed,
   protocolFor,
   refined,
   refinedInbox,
@@ -20,7 +21,6 @@ import {
 } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timedOf } from './timed.ts';
 import { anything, itself } from './workload.ts';
 
 const refine = {
@@ -50,10 +50,12 @@ export const model = defineModel({
     { file: 'MCOutboxInboxBrokenForgotten.cfg', expect: { violation: 'NoLossProp' } },
     { file: 'MCOutboxInboxDebugGap.cfg', expect: { violation: 'DebugGap', states: 5 } },
     { file: 'MCOutboxInboxDebugReturn.cfg', expect: { violation: 'DebugReturn', states: 9 } },
+    ...brokenConfigs({
+      'MCOutboxInboxBrokenTwoSteps.cfg': 'InboxPurgeSafeInv',
+    }),
   ],
   mapping,
-  ...propertiesOf(),
-  timed: timedOf(fixed),
+  checks,
   messageChecks: {},
   fairness: { retransmits: true },
   soak,

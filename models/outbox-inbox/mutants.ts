@@ -4,8 +4,6 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 const shop = 'impl/outbox-inbox/shop.ts';
 const warehouse = 'impl/outbox-inbox/warehouse.ts';
 const book = 'Richardson 2018, section';
-const crashes = 'the warehouse crashes before it acknowledges, and applies the change once';
-const slowRelay = 'a slow relay publishes an event again, long after it was acknowledged';
 const nextVersion = 'event.version !== versionOf(state, event.order) + 1';
 
 /** The shop publishes the event by itself. */
@@ -18,8 +16,8 @@ export const mutants: readonly Mutant[] = [
     source: 'Dudycz, How Postgres sequences issues can impact your messaging guarantees, 2022',
     harm: 'A confirmed change never reaches the warehouse, and nothing reports an error.',
     code: [patch('impl/outbox-inbox/capture.ts', 'poll', 'relay, horizon)', 'relay)')],
-    shownBy: 'Bob commits before Alice, and the relay does not read past her lower number',
     spec: brokenSpec('MCOutboxInboxBrokenPastOpen.cfg', 'NoLossInv'),
+    demonstration: 'Bob commits before Alice, and the relay does not read past her lower number',
   },
   {
     name: 'the shop publishes after its commit, without an outbox',
@@ -34,15 +32,14 @@ export const mutants: readonly Mutant[] = [
       ),
       patch(shop, 'commit', 'persist(record)', `persist(record), ${publishes}`),
     ],
-    shownBy: 'the shop crashes right after the commit, and the event is still published',
     spec: brokenSpec('MCOutboxInboxBrokenDualWrite.cfg', 'NoLossInv'),
+    demonstration: 'the shop crashes right after the commit, and the event is still published',
   },
   {
     name: 'the shop publishes inside the transaction',
     source: `${book} 3.3.7: the dual write`,
     harm: 'The warehouse applies a change that the shop has rolled back.',
     code: [patch(shop, 'begin', 'persist(record)', `persist(record), ${publishes}`)],
-    shownBy: 'the shop crashes before the commit, and no event is published',
     spec: brokenSpec('MCOutboxInboxBrokenGhost.cfg', 'NoGhostInv'),
   },
   {
@@ -57,7 +54,6 @@ export const mutants: readonly Mutant[] = [
         `effects: [send({ type: 'Poll', source, dest: setting.shop, published: last }), batch]`,
       ),
     ],
-    shownBy: 'refine',
     spec: brokenSpec('MCOutboxInboxBrokenMarkRead.cfg', 'NoLossInv'),
   },
   {
@@ -65,8 +61,8 @@ export const mutants: readonly Mutant[] = [
     source: `${book} 3.3.6: duplicate messages`,
     harm: 'A redelivered event is applied a second time.',
     code: [patch(warehouse, 'handle', nextVersion, 'false')],
-    shownBy: crashes,
     spec: brokenSpec('MCOutboxInboxBrokenNoInbox.cfg', 'AtMostOnceEffectInv'),
+    demonstration: 'the warehouse crashes before it acknowledges, and applies the change once',
   },
   {
     name: 'the inbox accepts any later version',
@@ -75,23 +71,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(warehouse, 'handle', nextVersion, 'event.version <= versionOf(state, event.order)'),
     ],
-    shownBy: 'an event overtakes its predecessor, and waits in the broker',
     spec: brokenSpec('MCOutboxInboxBrokenAnyOrder.cfg', 'PerAggregateOrderInv'),
-  },
-  {
-    name: 'the inbox is not written atomically with the change',
-    source: `${book} 3.3.6: the message id belongs in the transaction that handles it`,
-    harm: 'After a crash the warehouse applies the same change again.',
-    code: [
-      patch(
-        warehouse,
-        'handle',
-        'persist(record)',
-        'persist({ ...record, event: { ...event, version: event.version - 1 } })',
-      ),
-    ],
-    shownBy: crashes,
-    spec: brokenSpec('MCOutboxInboxBrokenTwoSteps.cfg', 'InboxPurgeSafeInv'),
   },
   {
     name: 'the inbox is purged while duplicates can still arrive',
@@ -105,7 +85,6 @@ export const mutants: readonly Mutant[] = [
         'new Map([[order, { version, value }]])',
       ),
     ],
-    shownBy: slowRelay,
     spec: brokenSpec('MCOutboxInboxBrokenPurged.cfg', 'AtMostOnceEffectInv'),
   },
   {
@@ -120,49 +99,6 @@ export const mutants: readonly Mutant[] = [
         'acknowledgement(message), ...step.effects',
       ),
     ],
-    shownBy: crashes,
     spec: brokenSpec('MCOutboxInboxBrokenAutoAcknowledge.cfg', 'NoLossInv'),
-  },
-  {
-    name: 'a retried request is committed again',
-    source: 'Helland, Life beyond Distributed Transactions, CIDR 2007',
-    harm: 'One change of a client is made twice in both databases.',
-    code: [patch(shop, 'serve', "if (status === 'new')", 'if (true)')],
-    shownBy: 'a reply is lost, and the retried change is committed once',
-  },
-  {
-    name: 'a commit is not streamed to the relays that tail the log',
-    source: 'a lost wake-up',
-    harm: 'Every event waits for the next keep-alive of a relay.',
-    code: [patch('impl/outbox-inbox/capture.ts', 'stream', '[...state.tailing]', '[]')],
-    shownBy: 34,
-  },
-  {
-    name: 'the warehouse never compacts its records',
-    source: 'an unbounded log',
-    harm: 'The disk and the restart time of the warehouse grow with every change.',
-    code: [
-      patch(
-        warehouse,
-        'warehouseProgram',
-        '[record.event.order, record]',
-        '[record.event.number, record]',
-      ),
-    ],
-    shownBy: 'soak',
-  },
-  {
-    name: 'the gateway confirms a batch that the quota refused',
-    source: 'a fault of an earlier version, during a change from push to pull',
-    harm: 'The cursor passes an event that the broker lacks, and its change is lost.',
-    code: [
-      patch(
-        'impl/outbox-inbox/push-gateway.ts',
-        'storeBatch',
-        'messageFor(step.state, number) === undefined',
-        'false',
-      ),
-    ],
-    shownBy: 34,
   },
 ];

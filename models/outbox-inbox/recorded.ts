@@ -8,4 +8,22 @@ export const recorded = {
     "MCOutboxInboxTailLiveness.cfg": [170, 839, 12],
     "MCOutboxInboxLiveness.cfg": [207, 950, 12],
   },
+  costs: {
+    "messagesPerOperation": 41.7,
+    "messagesPerOperationWithFault": 35.3,
+    "bytesPerOperation": 2680,
+    "bytesPerOperationWithFault": 3830,
+    "messagesPerTickInOutage": 0.344,
+    "messagesPerTickAtRest": 0.3,
+  },
+  mutants: {
+    "a polling relay reads past an open transaction": 4,
+    "the shop publishes after its commit, without an outbox": 2,
+    "the shop publishes inside the transaction": 1,
+    "the cursor moves before the broker has the event": 1,
+    "the warehouse has no deduplication": 1,
+    "the inbox accepts any later version": 125,
+    "the inbox is purged while duplicates can still arrive": 1,
+    "an event is acknowledged before it is applied": 29,
+  },
 };

@@ -1,8 +1,7 @@
 /** The clusters in which outbox and inbox are checked. */
-import { type Effect, nodeNames, type Protocol, type Step } from 'lockstep/model';
+import { type Effect, nodeNames, type Protocol, type Step, withSetup } from 'lockstep/model';
 import type { Options, Ticks } from '../../impl/outbox-inbox/message.ts';
 import { outboxInbox, type Parties } from '../../impl/outbox-inbox/outbox-inbox.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
 
 export interface Cluster extends Options {
   readonly ticks: Ticks;
@@ -24,18 +23,10 @@ export const fixed: Cluster = { ...documented, batch: 2, relays: 2, orders: ['o1
 export const clients = ['alice', 'bob', 'carol'];
 
 export function protocolFor(cluster: Cluster, more: Partial<Parties> = {}): Protocol {
-  const { capture, delivery, backlogMax, batch, relays, ticks } = cluster;
-  return outboxInbox({
-    ...withoutDefaults({ capture, delivery, backlogMax }, documented),
-    ticks: withoutDefaults(ticks, documented.ticks),
-    shop: 'shop',
-    broker: 'broker',
-    warehouse: 'warehouse',
-    batch,
-    relays: nodeNames('relay', relays),
-    clients,
-    ...more,
-  });
+  const { relays, orders: _, ...options } = cluster;
+  const servers = { shop: 'shop', broker: 'broker', warehouse: 'warehouse' };
+  const parties = { ...servers, relays: nodeNames('relay', relays), clients, ...more };
+  return withSetup(outboxInbox({ ...options, ...parties }), cluster);
 }
 
 export const replayed = protocolFor(fixed);

@@ -6,8 +6,6 @@ import {
   similarNames,
   type World,
 } from 'lockstep/model';
-import { probes } from './probes.ts';
-import { propertiesOf } from './properties.ts';
 import {
   type Cluster,
   documented,
@@ -17,7 +15,6 @@ import {
   refinedInbox,
   refinedTail,
 } from './scopes.ts';
-import { timedOf } from './timed.ts';
 
 export const drawCluster = (fc: FastCheck) =>
   fc.record<Cluster>({
@@ -40,9 +37,6 @@ export const settings = defineSettings({
   draw: drawCluster,
   scope: (cluster) => ({
     protocol: protocolFor(cluster),
-    timed: timedOf(cluster),
-    invariants: propertiesOf(cluster).invariants,
-    stepProperties: [...propertiesOf(cluster).stepProperties, ...probes],
     // One relay is enough.
     survives: cluster.relays > 1 ? [nodeNames('relay', cluster.relays - 1)] : [],
     constants: { Tailing: cluster.capture === 'tailing' },

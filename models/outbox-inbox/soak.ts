@@ -5,10 +5,9 @@ import type { Change } from '../../impl/outbox-inbox/message.ts';
 import { outboxInbox } from '../../impl/outbox-inbox/outbox-inbox.ts';
 import type { Shop } from '../../impl/outbox-inbox/shop-state.ts';
 import type { Warehouse } from '../../impl/outbox-inbox/warehouse.ts';
-import { propertiesOf, queuedAt } from './properties.ts';
+import { queuedAt } from './properties.ts';
 import { type Cluster, clients, protocolFor } from './scopes.ts';
 import { drawCluster } from './settings.ts';
-import { timedOf } from './timed.ts';
 import { rollBack } from './workload.ts';
 
 const roundTrip = 2;
@@ -31,22 +30,6 @@ function lag({ state }: SoakView): number {
   );
 }
 
-/** The relays and the warehouse, or the gateway's window, each repeat once in an interval. */
-const idleRate = ({ relays, ticks }: Cluster, others = 1): number =>
-  (relays + others) / ticks.again;
-
-/**
- * Two for the call; for each relay four to publish and three to deliver; and the idle requests while a client thinks. A
- * phase has only about twenty successes, so the factor allows for the work of calls that lie outside it.
- */
-const messagesOf = (cluster: Cluster): number =>
-  1.25 * (2 + 7 * cluster.relays + (idleRate(cluster) * thinkTicks(cluster)[1]) / clients.length);
-
-/** A relay whose events are not confirmed repeats a read and a publication in each interval. */
-const messagesWithFault = (cluster: Cluster): number =>
-  messagesOf(cluster) +
-  (idleRate(cluster, 2 * cluster.relays + cluster.batch) * thinkTicks(cluster)[1]) / clients.length;
-
 export const soak = defineSoak<Cluster, Set<string>>({
   // The values whose first transaction was rolled back.
   memory: () => new Set(),
@@ -66,9 +49,6 @@ export const soak = defineSoak<Cluster, Set<string>>({
         return rollBack(order);
       }),
   ticks: phaseTicks,
-  timed: timedOf,
-  invariants: (cluster) => propertiesOf(cluster).invariants,
-  stepProperties: (cluster) => propertiesOf(cluster).stepProperties,
   // Clients depend on the shop alone.
   survives: [
     { kind: 'node down', name: 'relay down', among: ['relay1', 'relay2'] },
@@ -115,14 +95,6 @@ export const soak = defineSoak<Cluster, Set<string>>({
     starvationTicks: callTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: messagesOf,
-    messagesPerOperationWithFault: messagesWithFault,
-    // A message has an envelope and one event, each of at most 100 bytes, or during a fault a whole batch.
-    bytesPerOperation: (cluster) => 200 * messagesOf(cluster),
-    bytesPerOperationWithFault: (cluster) => 100 * (1 + cluster.batch) * messagesWithFault(cluster),
-    messagesPerTickInOutage: (cluster) =>
-      1.1 * (idleRate(cluster, cluster.batch) + clients.length / cluster.ticks.retry),
-    messagesPerTickAtRest: (cluster) => 1.1 * idleRate(cluster),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -1,8 +1,11 @@
-/** A data folder from before the node used the message broker's records keeps its unacknowledged events. */
+/** Older data folders keep their unacknowledged events, a change from push to pull loses none, and options are validated. */
+
 import { expect, test } from 'vitest';
+import { outboxInbox, type Parties } from '../../../impl/outbox-inbox/outbox-inbox.ts';
 import type { Effect } from '../../../impl/protocol.ts';
 import { queuedAt } from '../../../models/outbox-inbox/properties.ts';
 import { fixed, protocolFor, tailing } from '../../../models/outbox-inbox/scopes.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
 const event = (number: number) => ({ number, order: 'o1', version: number, value: `v${number}` });
 const old = [
@@ -38,6 +41,47 @@ test.each([
   expect(start([...compacted, ...records.slice(old.length)])).toEqual(start(records));
 });
 
-test('an invalid option is refused', () => {
-  expect(() => protocolFor({ ...fixed, batch: 0 })).toThrow('batch');
+test.each([
+  [3, false],
+  [4, true],
+])(
+  'two old events and two new ones with a quota of %i: confirmed is %s',
+  (backlogMax, isConfirmed) => {
+    const broker = protocolFor({ ...tailing, backlogMax }).program('broker');
+    const batch = {
+      type: 'Publish',
+      source: 'relay1',
+      dest: 'broker',
+      events: [event(4), event(5)],
+      last: 5,
+    };
+    const { effects = [] } =
+      broker.receive(broker.start('broker', old, new Map()).state, batch) ?? {};
+    const { state } = broker.start('broker', [...old, ...recordsIn(effects)], new Map());
+    expect(queuedAt(state)).toHaveLength(backlogMax);
+    expect(effects.some((one) => one.kind === 'send' && one.message.type === 'Published')).toBe(
+      isConfirmed,
+    );
+  },
+);
+
+test('options have their documented defaults, and invalid ones are refused', () => {
+  const nodes = {
+    shop: 'shop',
+    broker: 'broker',
+    warehouse: 'warehouse',
+    relays: ['relay'],
+    clients: [],
+  };
+  const create = (options: Partial<Parties>) => outboxInbox({ ...nodes, batch: 1, ...options });
+  const { options } = create({});
+  expect({ ...options?.fixed, ...options?.changeable }).toMatchObject({
+    capture: 'polling',
+    delivery: 'push',
+  });
+  expectRefusedOptions(create, [
+    [{ batch: 0 }, 'batch'],
+    [{ backlogMax: 0 }, 'backlogMax'],
+    [{ ticks: { again: 0.5 } }, 'again'],
+  ]);
 });

@@ -1,18 +1,20 @@
 /** What the specification leaves out: all keys but one, the quota, the client's outcomes, leases and backoff. */
 import {
+  durableBeforeSent,
+  type NodeChecks,
   type NodeStep,
   nodeInvariant,
   notBefore,
   sameData,
   stepProperty,
   type TimedProperty,
+  timerBounds,
   within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/idempotency-keys/client.ts';
 import type { Database } from '../../impl/idempotency-keys/ledger.ts';
 import type { ChargeRequest, Message } from '../../impl/idempotency-keys/message.ts';
-import { observing } from '../lib/observing.ts';
-import { messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { nameOf } from './mapping.ts';
 import { type Cluster, clients, prices } from './scopes.ts';
 
@@ -67,8 +69,10 @@ function invariantsOf({ daysMax, keysMax }: Cluster) {
 
 function stepPropertiesOf(cluster: Cluster) {
   return [
+    durableBeforeSent(),
+    timerBounds({ retry: cluster.waitTicksMax }),
     stepProperty<Database>(
-      'a request with any key gets the documented response, after its changes are durable',
+      'a request with any key gets the documented response, and a rejected one changes no key',
       (step) => requestIn(step) !== undefined,
       (step) => {
         const request = requestIn(step);
@@ -77,8 +81,8 @@ function stepPropertiesOf(cluster: Cluster) {
           'answer' in one ? one.answer.type : 'Work',
         );
         const mayWrite = wanted === 'Work' || wanted === 'receipt';
-        const isDurable = step.before.rows === step.after.rows || (mayWrite && persistsFirst(step));
-        return (sameData(given, [wanted]) && isDurable) || `expected ${wanted}, but got ${given}`;
+        const isAllowed = mayWrite || sameData(step.before.rows, step.after.rows);
+        return (sameData(given, [wanted]) && isAllowed) || `expected ${wanted}, but got ${given}`;
       },
     ),
     stepProperty<Database>(
@@ -116,7 +120,7 @@ function stepPropertiesOf(cluster: Cluster) {
   ];
 }
 
-function timedOf({ leaseTicks, retryTicks, waitTicksMax }: Cluster): readonly TimedProperty[] {
+function timedOf({ leaseTicks }: Cluster): readonly TimedProperty[] {
   const lease = {
     appliesTo: isDatabase,
     pending: ({ leased }: Database) => leased,
@@ -129,27 +133,10 @@ function timedOf({ leaseTicks, retryTicks, waitTicksMax }: Cluster): readonly Ti
       cancels: ({ after }) =>
         [...(after?.rows ?? [])].flatMap(([id, { receipt }]) => (receipt ? [id] : [])),
     }),
-    within<Client>('an open call is retried within the cap of the backoff', {
-      appliesTo: (_, node) => clients.includes(node),
-      pending: ({ open, number }) => open !== undefined && number,
-      closes: (step) => sent(step, 'Call').map(({ number }) => number),
-      ticks: waitTicksMax,
-    }),
-    observing('the wait doubles with each retry, up to its cap', () => {
-      const waits = new Map<string, number>();
-      return ({ node, event, effects }) => {
-        const timer = effects.find((effect) => effect.kind === 'setTimer');
-        if (!clients.includes(node) || timer === undefined) return undefined;
-        const doubled = Math.min(2 * (waits.get(node) ?? 0), waitTicksMax);
-        const wait = event.type === 'call' ? retryTicks : doubled;
-        waits.set(node, wait);
-        return timer.ticks === wait || `${node} waits ${timer.ticks} ticks instead of ${wait}`;
-      };
-    }),
   ];
 }
 
-export function propertiesOf(cluster: Cluster) {
+export function checks(cluster: Cluster): NodeChecks {
   return {
     invariants: invariantsOf(cluster),
     stepProperties: stepPropertiesOf(cluster),

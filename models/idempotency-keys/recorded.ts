@@ -4,4 +4,21 @@ export const recorded = {
     "MCIdempotencyKeys.cfg": [1342, 4200, 17],
     "MCIdempotencyKeysLiveness.cfg": [2064, 5672, 15],
   },
+  costs: {
+    "messagesPerOperation": 5.56,
+    "messagesPerOperationWithFault": 5.94,
+    "bytesPerOperation": 629,
+    "bytesPerOperationWithFault": 642,
+    "messagesPerTickInOutage": 0.435,
+  },
+  mutants: {
+    "the transaction does not check the key again": 13,
+    "the key is committed before the charge": 2,
+    "the charge is committed before the key": 2,
+    "the response is computed again instead of stored": 2,
+    "the fingerprint is not compared": 13,
+    "keys are deleted while their retries are still accepted": 1,
+    "the lease of a key in progress never ends": 1,
+    "each retry has a new key": 1,
+  },
 };

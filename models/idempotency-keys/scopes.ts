@@ -1,8 +1,7 @@
 /** The clusters in which idempotency keys are checked. */
-import { nodeNames, type Protocol } from 'lockstep/model';
+import { nodeNames, type Protocol, withSetup } from 'lockstep/model';
 import { idempotencyKeys } from '../../impl/idempotency-keys/idempotency-keys.ts';
 import type { Setting } from '../../impl/idempotency-keys/message.ts';
-import { withoutDefaults } from '../lib/documented-defaults.ts';
 import { fingerprint } from './mapping.ts';
 
 export interface Cluster {
@@ -35,12 +34,8 @@ export const prices: ReadonlyMap<string, number> = new Map([
 ]);
 
 export function protocolFor(cluster: Cluster, more: Partial<Setting> = {}): Protocol {
-  const { creditMax, keysMax, waitTicksMax, daysMax, retryTicks, leaseTicks } = cluster;
-  return idempotencyKeys({
-    ...withoutDefaults({ daysMax, retryTicks, leaseTicks }, documented),
-    creditMax,
-    keysMax,
-    waitTicksMax,
+  const protocol = idempotencyKeys({
+    ...cluster,
     clients,
     servers: nodeNames('s', cluster.servers),
     database: 'database',
@@ -48,4 +43,5 @@ export function protocolFor(cluster: Cluster, more: Partial<Setting> = {}): Prot
     fingerprint,
     ...more,
   });
+  return withSetup(protocol, cluster);
 }

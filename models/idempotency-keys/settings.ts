@@ -1,7 +1,6 @@
 /** The settings that random histories and the soak draw. Every option varies. */
 import { defineSettings, type FastCheck, nodeNames, similarNames } from 'lockstep/model';
 import { chargedOnce } from './object.ts';
-import { propertiesOf } from './properties.ts';
 import { protocolFor } from './scopes.ts';
 import { manyKeys, settledWith } from './workload.ts';
 
@@ -37,7 +36,6 @@ export const settings = defineSettings({
       workload: manyKeys(cluster, names),
       object: chargedOnce(cluster.creditMax),
       settled: settledWith(cluster),
-      ...propertiesOf(cluster),
       // One server is enough.
       survives: servers.length > 1 ? [servers.slice(1), servers.slice(0, -1)] : [],
       constants: { Server: new Set(servers) },

@@ -3,7 +3,6 @@ import { defineSoak, type SoakClientView } from 'lockstep/model';
 import { idempotencyKeys } from '../../impl/idempotency-keys/idempotency-keys.ts';
 import type { Database } from '../../impl/idempotency-keys/ledger.ts';
 import type { Operation } from '../../impl/idempotency-keys/message.ts';
-import { propertiesOf } from './properties.ts';
 import { type Cluster, clients, fixed, protocolFor } from './scopes.ts';
 import { drawTicks } from './settings.ts';
 import { nextDay } from './workload.ts';
@@ -27,12 +26,6 @@ function load({ random, sequence, last, now }: SoakClientView): Operation {
 
 /** Keys live for up to three days, and all clients may use one account. */
 const keysMax = (3 * dayTicks * clients.length) / thinkTicks[0];
-/** The six of a charge, and for some a retry that is answered as busy. */
-const messagesMax = 7;
-/** Each attempt may first go to the server that cannot answer, and be retried twice while a lease runs. */
-const messagesWithFault = 2 * messagesMax;
-/** An envelope, a key, a body and its fingerprint. */
-const messageBytes = 200;
 
 export const soak = defineSoak<Cluster>({
   draw: (fc) =>
@@ -40,9 +33,6 @@ export const soak = defineSoak<Cluster>({
       .tuple(fc.constantFrom(2, 3), drawTicks(fc))
       .map(([servers, ticks]) => ({ ...fixed, ...ticks, servers, keysMax })),
   cluster: (cluster) => protocolFor(cluster),
-  invariants: (cluster) => propertiesOf(cluster).invariants,
-  stepProperties: (cluster) => propertiesOf(cluster).stepProperties,
-  timed: (cluster) => propertiesOf(cluster).timed,
   load,
   thinkTicks,
   // A database that was down catches up with the calendar.
@@ -71,11 +61,6 @@ export const soak = defineSoak<Cluster>({
     starvationTicks: ({ leaseTicks, waitTicksMax }) => leaseTicks + waitTicksMax + chargeTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperation: messagesMax * messageBytes,
-    bytesPerOperationWithFault: messagesWithFault * messageBytes,
-    messagesPerTickInOutage: ({ retryTicks }) => (2 * clients.length) / retryTicks + 0.1,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

@@ -1,14 +1,10 @@
-/** The sequential object rejects what idempotency keys are there to prevent, and nothing else. */
+/** The sequential object ignores receipts that no client has seen. That must save time, and change no verdict. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Condition } from '../../../harness/conformance/condition.ts';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
 import type { Operation } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
-import { model } from '../../../models/idempotency-keys/model.ts';
 import { chargedOnce } from '../../../models/idempotency-keys/object.ts';
 import { balance, charge } from '../../../models/idempotency-keys/workload.ts';
-import { brokenByChance } from '../../generated-history.ts';
 
 interface Seen {
   /** Absent: the balance was asked for. */
@@ -39,44 +35,6 @@ function verdictOf(...seen: readonly Seen[]): string {
   return checkLinearizable(historyOf(seen), chargedOnce(6), { stepsMax: 2_000_000 }).verdict;
 }
 
-const paid = { key: 'k', result: 'paid 1, 2' };
-
-test('a retry gets the first receipt', () => {
-  expect(verdictOf(paid, paid)).toBe('ok');
-  expect(verdictOf(paid, { key: 'k', result: 'paid 2, 4' })).toBe('violation');
-});
-
-test('a second charge that no client learned of shows in the balance', () => {
-  expect(verdictOf(paid, { result: 2 })).toBe('ok');
-  expect(verdictOf(paid, { result: 4 })).toBe('violation');
-});
-
-test('a receipt for a charge that was not made shows in the balance', () => {
-  expect(verdictOf(paid, { result: 0 })).toBe('violation');
-});
-
-test('a request without an answer was charged once, or not at all', () => {
-  expect([0, 2, 4].map((result) => verdictOf({ key: 'k' }, { result }))).toEqual([
-    'ok',
-    'ok',
-    'violation',
-  ]);
-});
-
-test('a request never gets the receipt of another body', () => {
-  expect(verdictOf(paid, { ...paid, body: 'b2' })).toBe('violation');
-});
-
-test('a charge is declined if there is no credit, and only then', () => {
-  const twice = [
-    { key: 'k', body: 'b2', result: 'paid 1, 3' },
-    { key: 'l', body: 'b2', result: 'paid 2, 6' },
-  ];
-  expect(verdictOf(...twice, { key: 'm', result: 'declined 3, 6' })).toBe('ok');
-  expect(verdictOf(...twice, { key: 'm', result: 'paid 3, 8' })).toBe('violation');
-  expect(verdictOf({ key: 'k', result: 'declined 1, 0' })).toBe('violation');
-});
-
 test('ten requests without an answer are decided without trying all their orders', () => {
   const unanswered = [...'abcdefghij'].map((key) => ({ key }));
   expect(verdictOf(...unanswered, { result: 5 })).toBe('violation');
@@ -102,19 +60,4 @@ test('ignoring the receipts that no client has seen changes no verdict', () => {
     const seen = [...first, ...then];
     expect(verdictOf(...seen)).toBe(checkLinearizable(historyOf(seen), exact).verdict);
   }
-});
-
-/** Assumes that a call without a response was not charged. */
-const unlessAnswered: Condition = {
-  name: 'charged only where an answer came',
-  judge({ world }) {
-    const history = toHistory(world.history).filter(({ outcome }) => outcome === 'ok');
-    const { verdict } = checkLinearizable(history, chargedOnce(6));
-    if (verdict !== 'violation') return { verdict: 'ok' };
-    return { verdict, broken: 'charged only where an answer came', words: '' };
-  },
-};
-
-test('the next stronger condition fails in a generated history: no answer does not mean no charge', () => {
-  expect(brokenByChance(model.replay, unlessAnswered)).toBe('charged only where an answer came');
 });

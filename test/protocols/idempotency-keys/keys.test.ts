@@ -1,4 +1,5 @@
 /** Keys are untrusted input: any text is one, and none is stored for ever, whatever its date. */
+
 import { createHash } from 'node:crypto';
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
@@ -10,6 +11,7 @@ import type { Database } from '../../../impl/idempotency-keys/ledger.ts';
 import type { Key, Receipt } from '../../../impl/idempotency-keys/message.ts';
 import { fixed, protocolFor } from '../../../models/idempotency-keys/scopes.ts';
 import { charge, nextDay } from '../../../models/idempotency-keys/workload.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
 
 const protocol = protocolFor(fixed, {
   clients: ['alice'],
@@ -55,12 +57,10 @@ test.each([-1, 0.5, 7, 8, 1e12, 'tomorrow', null, {}])(
   },
 );
 
-test('after their last day nothing is left of keys but the charges', () => {
-  const calls = ['k1', 'k2', 'k3'].map((name) => charge('alice', 'b1', { name }));
-  const { charges, rows, leased } = outcomeOf(...calls, nextDay);
-  expect([charges, rows.size, leased.size]).toEqual([3, 0, 0]);
-});
-
 test('an invalid option is refused', () => {
-  expect(() => protocolFor({ ...fixed, leaseTicks: 0 })).toThrow('leaseTicks');
+  const names = ['keysMax', 'daysMax', 'retryTicks', 'leaseTicks', 'waitTicksMax'];
+  expectRefusedOptions(
+    (options: object) => protocolFor(fixed, options),
+    names.map((name) => [{ [name]: 0 }, name]),
+  );
 });

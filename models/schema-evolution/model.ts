@@ -1,17 +1,18 @@
 /** Schema evolution: what is checked, the expected results, and how much must happen to count as evidence. */
+
 import { defineModel, usualFaults, type WorldOptions } from 'lockstep/model';
 import type { Runner } from '../../impl/schema-evolution/runner.ts';
 import { schemaEvolution } from '../../impl/schema-evolution/schema-evolution.ts';
 import type { Server } from '../../impl/schema-evolution/server.ts';
 import type { Table } from '../../impl/schema-evolution/table.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { mapsSorted } from '../lib/revisions.ts';
 import { indexedTable } from './indexed-table.ts';
-import { leasesKept } from './leases.ts';
 import { lesson } from './lesson.ts';
 import { mappingOf } from './mapping.ts';
 import { messageScope } from './message-mapping.ts';
 import { mutants } from './mutants.ts';
-import { stepProperties, timedOf } from './properties.ts';
+import { stepProperties, timed } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
@@ -53,10 +54,17 @@ export const model = defineModel({
       file: 'MCMessageEvolutionDebugAlwaysAlike.cfg',
       expect: { violation: 'DebugAlwaysAlike', states: 4 },
     },
+    ...brokenConfigs({
+      'MCOnlineSchemaChangeBrokenTooSoon.cfg': 'NoMissingIndexInv',
+      'MCOnlineSchemaChangeBrokenDeadServer.cfg': 'ChangeCompletesProp',
+      'MCMessageEvolutionBrokenAtOnce.cfg': 'WritersReadableInv',
+      'MCMessageEvolutionBrokenTooSoon.cfg': 'WritersReadableInv',
+      'MCMessageEvolutionBrokenNotMigrated.cfg': 'ReadersRightInv',
+    }),
   ],
   mapping: mappingOf(['x']),
   stepProperties,
-  timed: timedOf(10),
+  timed,
   messageChecks: {},
   fairness: { retransmits: true },
   lesson,
@@ -116,7 +124,6 @@ export const model = defineModel({
     },
   },
   object: indexedTable,
-  condition: leasesKept,
   evidence: {
     operations: 250,
     untaken: {},

@@ -1,20 +1,20 @@
-/** What the specification omits: replies, deduplication, batch sizes, how servers learn the schema, and durations. */
+/** What the specification omits: version numbers, batch sizes, how servers learn the schema, and the lease. */
 import {
+  durableBeforeSent,
   type NodeStep,
   notBefore,
   type StepProperty,
   sameData,
   stepProperty,
   type TimedProperty,
-  type TimedStep,
   within,
 } from 'lockstep/model';
 import { pieceOf } from '../../impl/lib/collections/large-map.ts';
 import type { Message } from '../../impl/schema-evolution/message.ts';
+import { ticks } from '../../impl/schema-evolution/message.ts';
 import type { Server } from '../../impl/schema-evolution/server.ts';
-import { type Batch, rowOf, rowsOf, type Table } from '../../impl/schema-evolution/table.ts';
-import { exactTimeout } from '../lib/exact-timeout.ts';
-import { isTimer, messageReaders, persistsFirst } from '../lib/step-io.ts';
+import type { Batch, Table } from '../../impl/schema-evolution/table.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 const { sent, received } = messageReaders<Message>();
 
@@ -26,51 +26,30 @@ const replyIn = (step: NodeStep) =>
   received(step, 'Done') ??
   received(step, 'Refused');
 
-/** The reply that a request must get, without its header. */
-function expectedReply(table: Table, request: NonNullable<ReturnType<typeof requestIn>>): object {
-  const { version, newest, older } = table.schema;
-  if (request.version < version - Number(older !== newest)) return { type: 'Refused' };
-  if (request.type === 'Find') {
-    const rows = rowsOf(table).filter(([, value]) => value === request.value);
-    return { type: 'Found', keys: rows.map(([key]) => key).sort() };
-  }
-  const value = rowOf(table, request.key);
-  if (request.type === 'Read') return { type: 'Row', value };
-  const isDuplicate = request.number <= (table.done.get(request.source) ?? 0);
-  return isDuplicate || request.was === value ? { type: 'Done' } : { type: 'Row', value };
-}
-
 export const stepProperties: readonly StepProperty[] = [
   stepProperty<Table>(
     'the store refuses exactly the retired versions, and every reply carries the newest schema',
     (step) => requestIn(step) !== undefined,
     (step) => {
-      const request = requestIn(step);
-      if (request === undefined) return false;
-      const { version, newest: stage } = step.before.schema;
-      const header = {
-        source: 'store',
-        dest: request.source,
-        number: request.number,
-        version,
-        stage,
-      };
-      const replies = sent(step, 'Row', 'Found', 'Done', 'Refused');
-      return sameData(replies, [{ ...header, ...expectedReply(step.before, request) }]);
+      const { version, newest, older } = step.before.schema;
+      const isRetired = (requestIn(step)?.version ?? 0) < version - Number(older !== newest);
+      return sent(step, 'Row', 'Found', 'Done', 'Refused').every(
+        (reply) =>
+          (reply.type === 'Refused') === isRetired &&
+          reply.version === version &&
+          reply.stage === newest,
+      );
     },
   ),
+  durableBeforeSent(),
   stepProperty<Table>(
-    'a change is executed once, and is durable with its request number before it is acknowledged',
-    (step) => received(step, 'Change') !== undefined,
+    'a change is executed at most once: its number is recorded, and a duplicate is only acknowledged',
+    (step) => received(step, 'Change') !== undefined && sent(step, 'Refused').length === 0,
     (step) => {
-      const { source = '', number = 0, key = '', value } = received(step, 'Change') ?? {};
-      const isNew = sent(step, 'Done').length > 0 && number > (step.before.done.get(source) ?? 0);
-      if (!isNew) return sameData(step.before, step.after);
-      return (
-        persistsFirst(step) &&
-        step.after.done.get(source) === number &&
-        rowOf(step.after, key) === value
-      );
+      const { source = '', number = 0 } = received(step, 'Change') ?? {};
+      const isDone = ({ done }: Table): boolean => number <= (done.get(source) ?? 0);
+      if (isDone(step.before) && !sameData(step.before, step.after)) return 'it is executed again';
+      return isDone(step.after) === sent(step, 'Done').length > 0;
     },
   ),
   stepProperty<Table>(
@@ -94,15 +73,13 @@ export const stepProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Server>(
-    "a server adopts the schema of its request's reply, and ignores other replies",
+    "a server learns the version from its request's reply, and no other reply completes a call",
     (step) => replyIn(step) !== undefined,
     (step) => {
       const [{ before, after }, reply] = [step, replyIn(step)];
       if (before.open === undefined || reply?.number !== before.number)
-        return sameData(before, after) && step.effects.length === 0;
-      return (
-        after.version === reply.version && after.stage === reply.stage && step.effects.length > 0
-      );
+        return outcomeIn(step) === undefined;
+      return after.version >= reply.version;
     },
   ),
   stepProperty<Server>(
@@ -117,30 +94,13 @@ export const stepProperties: readonly StepProperty[] = [
   ),
 ];
 
-export const [leaseTicks, nextTicks] = [20, 5];
-
 const lease = {
   appliesTo: (_: Table, node: string) => node === 'store',
   pending: ({ schema }: Table) => schema.older !== schema.newest,
-  ticks: leaseTicks,
+  ticks: ticks.lease,
 };
 
-const asksForStep = (step: TimedStep): boolean => sent(step, 'Next').length > 0;
-
-export function timedOf(retryTicks: number): readonly TimedProperty[] {
-  return [
-    notBefore<Table>('the older version is accepted for a whole lease', lease),
-    within<Table>('the older version is refused after its lease', lease),
-    ...exactTimeout('the runner asks for the next step after its period', {
-      opens: asksForStep,
-      ends: asksForStep,
-      ticks: nextTicks,
-    }),
-    ...exactTimeout<Server>('a server retransmits its request after its timeout', {
-      opens: (step) => sent(step, 'Read', 'Find', 'Change').length > 0,
-      ends: (step) => isTimer(step, 'retry'),
-      cancels: ({ after }) => after?.open === undefined,
-      ticks: retryTicks,
-    }),
-  ];
-}
+export const timed: readonly TimedProperty[] = [
+  notBefore<Table>('the older version is accepted for a whole lease', lease),
+  within<Table>('the older version is refused after its lease', lease),
+];

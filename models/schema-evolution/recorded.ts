@@ -5,4 +5,21 @@ export const recorded = {
     "MCOnlineSchemaChangeLiveness.cfg": [66, 335, 14],
     "MCMessageEvolution.cfg": [64, 433, 12],
   },
+  costs: {
+    "messagesPerOperation": 3.78,
+    "messagesPerOperationWithFault": 3.72,
+    "bytesPerOperation": 258,
+    "bytesPerOperationWithFault": 235,
+    "messagesPerTickInOutage": 0.4,
+    "messagesPerTickAtRest": 0.2,
+  },
+  mutants: {
+    "the delete-only stage is skipped": 1,
+    "a dropped index skips the write-only stage": 14,
+    "the index is public without a backfill": 1,
+    "a dropped index keeps its entries": 36,
+    "the store accepts a version whose lease has expired": 1,
+    "the backfill does not check whether a row has changed": "refine",
+    "a duplicate change is executed again": 1,
+  },
 };

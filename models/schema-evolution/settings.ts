@@ -3,7 +3,6 @@ import { defineSettings, nodeNames } from 'lockstep/model';
 import { setTimer } from '../../impl/lib/effects.ts';
 import { schemaEvolution } from '../../impl/schema-evolution/schema-evolution.ts';
 import { mappingOf } from './mapping.ts';
-import { timedOf } from './properties.ts';
 import { anything } from './workload.ts';
 
 /** `Aa` and `BB` share a piece of the table or the index. The empty string is in the first piece, and `ÿ` in the last. */
@@ -34,7 +33,6 @@ export const settings = defineSettings({
       }),
       mapping,
       workload: anything(8, keys, values),
-      timed: timedOf(retryTicks),
       constants: { Key: new Set(keys), Value: new Set(values) },
     };
   },

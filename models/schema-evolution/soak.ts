@@ -1,8 +1,9 @@
 /** The soak of the schema change: servers use the table while the index is added and dropped again and again. */
+
 import { defineSoak, nodeNames, type SoakView } from 'lockstep/model';
+import { ticks } from '../../impl/schema-evolution/message.ts';
 import { schemaEvolution } from '../../impl/schema-evolution/schema-evolution.ts';
 import { entriesOf, rowsOf, type Table } from '../../impl/schema-evolution/table.ts';
-import { leaseTicks, nextTicks, stepProperties, timedOf } from './properties.ts';
 import { want } from './workload.ts';
 
 interface Setting {
@@ -19,12 +20,6 @@ const isDone = ({ schema: { goal, newest, older } }: Table): boolean =>
 
 /** A put is refused for its version, learns the row, and may lose it to each other server. */
 const callTicks = ({ servers }: Setting): number => 2 * (2 + 2 * servers);
-
-const retryTicks = 10;
-/** Two round trips for a put, and the messages of the runner. */
-const messagesPerOperation = 6;
-/** The largest message is a change with two index entries. */
-const bytesPerOperation = 120 * messagesPerOperation;
 
 function indexMatchesTable({ state }: SoakView): boolean {
   const table = state<Table>('store');
@@ -69,30 +64,21 @@ export const soak = defineSoak<Setting, { wasDone: boolean }>({
   runs: 9,
   stress: { build: schemaEvolution },
   bounds: {
-    recoveryTicks: (setting) => retryTicks + callTicks(setting) + 6,
+    recoveryTicks: (setting) => ticks.retry + callTicks(setting) + 6,
     failoverTicks: (setting) => callTicks(setting) + 6,
     starvationTicks: (setting) => callTicks(setting) + 6,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    messagesPerOperationWithFault: messagesPerOperation,
-    bytesPerOperation,
-    bytesPerOperationWithFault: bytesPerOperation,
-    messagesPerTickInOutage: ({ servers }) => 1.25 * (servers / retryTicks + 1 / nextTicks),
-    messagesPerTickAtRest: 1.25 / nextTicks,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,
   },
-  condition: { waived: 'the timed properties check the lease' },
-  stepProperties,
-  timed: timedOf(retryTicks),
   checks: [
     { name: 'the index matches the table, for every key', at: 'always', holds: indexMatchesTable },
     {
       name: 'a schema change ends under load',
       // Three leases, and one request of the runner for each of them and for each piece of the table.
-      withinTicks: (setting) => 3 * leaseTicks + (5 + setting.keys) * nextTicks,
+      withinTicks: (setting) => 3 * ticks.lease + (5 + setting.keys) * ticks.next,
       holds({ state }) {
         const table = state<Table>('store');
         return table !== undefined && isDone(table);

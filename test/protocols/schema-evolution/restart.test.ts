@@ -1,7 +1,8 @@
-/** The work of a restart, counted in insertions into built-in sets. */
+/** A restart: its work, counted in insertions into built-in sets, and records from before inputs were validated. */
+
 import { expect, test } from 'vitest';
 import { storeProgram } from '../../../impl/schema-evolution/store.ts';
-import { type Batch, entriesOf } from '../../../impl/schema-evolution/table.ts';
+import { type Batch, emptyTable, entriesOf } from '../../../impl/schema-evolution/table.ts';
 
 function insertionsDuring(act: () => void): number {
   const { add } = Set.prototype;
@@ -28,3 +29,12 @@ test('a restart does not copy the keys of a value for each row that has it', () 
   expect(insertionsDuring(start)).toBeLessThan(records.length);
   expect(entriesOf(start()).flat().sort()).toEqual(rows.slice(0, 1000).sort());
 });
+
+test.each(['delete-only', undefined])(
+  'a schema with an unknown goal and the stage %s is recovered',
+  (newest) => {
+    const record = { schema: { ...emptyTable.schema, newest, goal: 'private' as string } } as Batch;
+    const { schema } = storeProgram.start('store', [record], new Map()).state;
+    expect(schema).toMatchObject({ newest: newest ?? 'absent', goal: 'absent' });
+  },
+);

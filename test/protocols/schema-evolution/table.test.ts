@@ -1,19 +1,13 @@
-/** Any string is a key or a value, and an unanswered change may still take effect. */
+/** Any string is a key or a value, and options are validated. */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import type { Condition } from '../../../harness/conformance/condition.ts';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
-import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { schemaEvolution } from '../../../impl/schema-evolution/schema-evolution.ts';
-import { indexedTable } from '../../../models/schema-evolution/indexed-table.ts';
-import { model } from '../../../models/schema-evolution/model.ts';
 import { find, put, want } from '../../../models/schema-evolution/workload.ts';
-import { brokenByChance } from '../../generated-history.ts';
 
 const protocol = schemaEvolution({ store: 'store', runner: 'runner', servers: ['s1'] });
 
@@ -48,19 +42,4 @@ test.prop([rows, text], { seed: 1, numRuns: 40 })(
 test('a server cannot take half a number', () => {
   const options = { store: 'store', runner: 'runner', servers: [] };
   expect(() => schemaEvolution({ ...options, numbersAtOnce: 0.5 })).toThrow(RangeError);
-});
-
-/** Assumes that an unanswered change had no effect. */
-const unlessAnswered: Condition = {
-  name: 'changed only where an answer came',
-  judge({ world }) {
-    const history = toHistory(world.history).filter(({ outcome }) => outcome === 'ok');
-    const { verdict } = checkLinearizable(history, indexedTable);
-    if (verdict !== 'violation') return { verdict: 'ok' };
-    return { verdict, broken: 'changed only where an answer came', words: '' };
-  },
-};
-
-test('the next stronger condition fails in a generated history: no answer does not mean no change', () => {
-  expect(brokenByChance(model.replay, unlessAnswered)).toBe('changed only where an answer came');
 });

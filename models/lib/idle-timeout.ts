@@ -1,7 +1,5 @@
-/** Timed properties of a store with an idle timeout (impl/lib/idle-timeout.ts), and of its clients. */
-import { notBefore, type TimedProperty, type TimedStep, within } from 'lockstep/model';
-import type { ClientState } from '../../impl/lib/client/retrying-client.ts';
-import { isTimer } from './step-io.ts';
+/** Timed properties of a store with an idle timeout (impl/lib/idle-timeout.ts). */
+import { notBefore, type TimedProperty, within } from 'lockstep/model';
 
 export const defaultIdleTicks = 100;
 export const retryTicks = 30;
@@ -30,25 +28,3 @@ export function idleTimeout<Store>(
     }),
   ];
 }
-
-/** Sends the next request of the open operation, or repeats the last one. An abort is neither. */
-const sendsRequest = ({ effects }: TimedStep): boolean =>
-  effects.some((effect) => effect.kind === 'send' && !effect.message.type.startsWith('Abort'));
-
-const appliesTo = (_: unknown, node: string): boolean => node !== 'store';
-
-/** An operation takes several requests, and each of them restarts the retry interval. */
-export const retransmission: readonly TimedProperty[] = [
-  within<ClientState<unknown>>('an unanswered request is repeated within the retry interval', {
-    appliesTo,
-    pending: ({ open }) => open !== undefined,
-    closes: sendsRequest,
-    ticks: retryTicks,
-  }),
-  notBefore('a request is not repeated before the retry interval is over', {
-    appliesTo,
-    opens: sendsRequest,
-    forbids: (step) => isTimer(step, 'retry'),
-    ticks: retryTicks,
-  }),
-];

@@ -26,7 +26,7 @@ export function isolation(levels: Readonly<Record<Mode, LevelName>> = guaranteed
   };
 }
 
-export function modeOf(world: World): Mode | undefined {
+function modeOf(world: World): Mode | undefined {
   const records = world.nodes.get(storeName)?.records as readonly LogRecord[];
   return records.find((record) => record.type === 'mode')?.mode;
 }

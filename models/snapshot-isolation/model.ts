@@ -1,23 +1,16 @@
 /** Snapshot isolation: the configurations with TLC's answers, the scopes, and the minimum evidence. */
+
 import { defineModel } from 'lockstep/model';
-import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
-import { sessionProperties } from '../lib/transactions/properties.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
+import { isIdleTimer } from '../lib/idle-timeout.ts';
 import { isolation } from './isolation.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, timed } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
-import {
-  attemptsMax,
-  refined,
-  refinedLarge,
-  refinedOneKey,
-  replayed,
-  settings,
-  unordered,
-} from './scopes.ts';
+import { refined, refinedLarge, refinedOneKey, replayed, settings, unordered } from './scopes.ts';
 import { soak } from './soak.ts';
 import { firstMode, owner, sessions, settled } from './workload.ts';
 
@@ -54,6 +47,13 @@ const configs = [
   },
   { file: 'MCSnapshotIsolationBrokenNotCollected.cfg', expect: { violation: 'CollectedProp' } },
   'MCIdleTimeout.cfg',
+  ...brokenConfigs({
+    'MCSnapshotIsolationBrokenInstallLater.cfg': 'FirstCommitterWinsInv',
+    'MCSnapshotIsolationBrokenReleased.cfg': 'SerializableInv',
+    'MCSnapshotIsolationBrokenSafeAtOnce.cfg': 'ReadOnlySafeInv',
+    'MCSnapshotIsolationBrokenRecovery.cfg': 'VacuumKeepsVisibleInv',
+    'MCIdleTimeoutBrokenNoTimeout.cfg': 'GarbageCollectedProp',
+  }),
 ] as const;
 
 export const model = defineModel({
@@ -72,10 +72,10 @@ export const model = defineModel({
   recorded,
   configs,
   mapping,
-  invariants,
-  stepProperties: sessionProperties(attemptsMax),
-  timed: timed(defaultIdleTicks),
-  messageChecks: {},
+  checks,
+  messageChecks: {
+    waivedDuplicates: { Begin: 'the first copy only aborts an open transaction of its client' },
+  },
   fairness: { retransmits: true },
   replay: {
     config: 'MCSnapshotIsolationCodeReplay.cfg',

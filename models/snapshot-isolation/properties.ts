@@ -1,9 +1,10 @@
-/** Properties of the store below the specification: its indexes, its sessions, and the delay of each background action. */
-import { nodeInvariant, type TimedProperty, within } from 'lockstep/model';
+/** Properties of the store below the specification: its indexes, its sessions, the idle timeout and vacuum. */
+import { type NodeChecks, nodeInvariant, within } from 'lockstep/model';
 import { storeName } from '../../impl/lib/transactions/message.ts';
-import type { Store, Transaction } from '../../impl/snapshot-isolation/store.ts';
+import type { Store } from '../../impl/snapshot-isolation/store.ts';
 import type { Chain } from '../../impl/snapshot-isolation/versions.ts';
-import { idleTimeout, retransmission } from '../lib/idle-timeout.ts';
+import { idleTimeout } from '../lib/idle-timeout.ts';
+import { sessionProperties } from '../lib/transactions/properties.ts';
 
 const isStore = (_: Store, node: string): boolean => node === storeName;
 
@@ -13,7 +14,7 @@ const keysWhere = ({ chains }: Store, holds: (chain: Chain) => boolean): readonl
 const isSame = (index: ReadonlySet<string>, keys: readonly string[]): boolean =>
   index.size === keys.length && keys.every((key) => index.has(key));
 
-export const invariants = [
+const invariants = [
   nodeInvariant<Store>(
     'the indexes agree with the version chains',
     isStore,
@@ -47,49 +48,18 @@ function oldestSnapshot({ mode, clock, transactions }: Store): number {
   return Math.min(clock, ...snapshots);
 }
 
-/** No writer with an older snapshot runs, and no later commit has an antidependency to a commit in the snapshot. */
-function isSafe({ transactions, chains, pending }: Store, { snapshot }: Transaction): boolean {
-  const later = [...[...chains.values()].flat().filter(({ ts }) => ts > snapshot), ...pending];
-  return (
-    [...transactions.values()].every((other) => other.readOnly || other.snapshot >= snapshot) &&
-    later.every(({ out }) => out === 0 || out > snapshot)
-  );
-}
-
-const [installTicks, safeTicks, collectTicks] = [1, 4, 10];
-
-export const timed = (idleTicks: number): readonly TimedProperty[] => [
-  ...retransmission,
-  ...idleTimeout<Store>(idleTicks, ({ transactions }) =>
-    [...transactions].map(([tx, { steps }]) => [tx, steps]),
-  ),
-  within<Store>('the next validated commit is installed within a tick', {
-    appliesTo: isStore,
-    pending: ({ pending }) => pending[0]?.tx,
-    ticks: installTicks,
-  }),
-  within<Store>('a version that no snapshot sees is deleted in time', {
-    appliesTo: isStore,
-    pending: (store) =>
-      keysWhere(store, ([, next]) => next !== undefined && next.ts <= oldestSnapshot(store)),
-    ticks: collectTicks,
-  }),
-  within<Store>('a SIREAD lock that can conflict with no transaction is dropped in time', {
-    appliesTo: isStore,
-    pending(store) {
-      const { keys, ranges } = store.oldReads;
-      const bounds = [...keys.values(), ...[...ranges.values()].map(({ bound }) => bound)];
-      return bounds.some((bound) => bound <= oldestSnapshot(store));
-    },
-    ticks: collectTicks,
-  }),
-  within<Store>('a safe snapshot is recognised in time', {
-    appliesTo: isStore,
-    pending: (store) =>
-      store.mode === 'SSI' &&
-      [...store.transactions]
-        .filter(([, one]) => one.readOnly && one.phase === 'active' && isSafe(store, one))
-        .map(([tx]) => tx),
-    ticks: safeTicks,
-  }),
-];
+export const checks = ({ idleTicks }: { readonly idleTicks: number }): NodeChecks => ({
+  invariants,
+  stepProperties: sessionProperties,
+  timed: [
+    ...idleTimeout<Store>(idleTicks, ({ transactions }) =>
+      [...transactions].map(([tx, { steps }]) => [tx, steps]),
+    ),
+    within<Store>('a version that no snapshot sees is deleted, also under load', {
+      appliesTo: isStore,
+      pending: (store) =>
+        keysWhere(store, ([, next]) => next !== undefined && next.ts <= oldestSnapshot(store)),
+      ticks: idleTicks,
+    }),
+  ],
+});

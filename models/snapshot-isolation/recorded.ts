@@ -11,4 +11,21 @@ export const recorded = {
     "MCSnapshotIsolationOperationsLarge.cfg": [37670, 131561, 23],
     "MCIdleTimeout.cfg": [244, 812, 14],
   },
+  costs: {
+    "messagesPerOperation": 17.3,
+    "messagesPerOperationWithFault": 15.1,
+    "bytesPerOperation": 1990,
+    "bytesPerOperationWithFault": 1180,
+    "messagesPerTickInOutage": 2.98,
+  },
+  mutants: {
+    "the last committer wins": 9,
+    "only the committing transaction is looked at as a pivot": "soak",
+    "reads return the current version, not that of the snapshot": 2,
+    "an insert ignores readers who found nothing": 6,
+    "a range read locks only the rows that it found": 6,
+    "transactions that only read are left out of the search for anomalies": 6,
+    "vacuum removes versions that a reader still needs": 2,
+    "OCC validates and installs in two steps, and validates only against installed versions": 5,
+  },
 };

@@ -1,8 +1,9 @@
 /** The scopes of the model: clients with retries in fixed and drawn settings, and transactions without a network for `refine`. */
-import { defineSettings, usualFaults, type World } from 'lockstep/model';
+import { defineSettings, setupOf, usualFaults, withSetup } from 'lockstep/model';
 import type { Tx } from '../../impl/lib/transactions/names.ts';
 import { snapshotIsolation } from '../../impl/snapshot-isolation/snapshot-isolation.ts';
 import type { Mode } from '../../impl/snapshot-isolation/store.ts';
+import { defaultIdleTicks } from '../lib/idle-timeout.ts';
 import {
   drawKeys,
   keyConstants,
@@ -12,11 +13,10 @@ import {
   similarSessions,
   txsOf,
 } from '../lib/transactions/names.ts';
-import { sessionProperties } from '../lib/transactions/properties.ts';
 import type { WorkloadSetting } from '../lib/transactions/workload.ts';
-import { timed } from './properties.ts';
 
 export interface Setting extends WorkloadSetting {
+  readonly idleTicks: number;
   readonly txs: readonly Tx[];
   readonly readers: readonly string[];
   /** The modes that the operator may choose. */
@@ -25,10 +25,11 @@ export interface Setting extends WorkloadSetting {
 
 const modes: readonly Mode[] = ['OCC', 'SI', 'SSI'];
 
-export const attemptsMax = 2;
+const attemptsMax = 2;
 const sessions = ['a', 'b', 'c', reader];
 
-const replayedSetting: Setting = {
+export const replayedSetting: Setting = {
+  idleTicks: defaultIdleTicks,
   // s1 only reads, in the store's own process.
   txs: [...txsOf(sessions), 's1'],
   keys: ['x', 'y', 'z'],
@@ -40,6 +41,7 @@ const replayedSetting: Setting = {
 
 /** There are no clients. Each transaction reads and writes two keys at most. */
 const largeSetting: Setting = {
+  idleTicks: defaultIdleTicks,
   txs: ['a1', 'b1'],
   keys: ['x', 'y'],
   ranges: [{ from: 'x', to: 'z' }],
@@ -55,20 +57,16 @@ export const accessesMax = 2;
 
 const withSessions = { clients: sessions, attemptsMax, numbersAtOnce: 2 };
 /** On connections, which need no incarnations. */
-export const replayed = snapshotIsolation({ ...withSessions, checksIncarnation: false });
+export const replayed = withSetup(
+  snapshotIsolation({ ...withSessions, checksIncarnation: false }),
+  replayedSetting,
+);
 /** On any network. */
-export const unordered = snapshotIsolation(withSessions);
+export const unordered = withSetup(snapshotIsolation(withSessions), replayedSetting);
 const bare = snapshotIsolation({ clients: [], attemptsMax: 1, checksIncarnation: false });
-export const refined = { ...bare, name: 'serializable snapshots' };
-export const refinedOneKey = { ...bare, name: 'one key' };
-export const refinedLarge = { ...bare, name: 'all modes' };
-
-/** Keyed by the name of the protocol, because a mutant's protocol is another object. */
-const fixedSettings = new Map([
-  [refined.name, refinedSetting],
-  [refinedOneKey.name, oneKeySetting],
-  [refinedLarge.name, largeSetting],
-]);
+export const refined = withSetup(bare, refinedSetting);
+export const refinedOneKey = withSetup(bare, oneKeySetting);
+export const refinedLarge = withSetup(bare, largeSetting);
 
 const similarTxs = txsOf(similarSessions);
 
@@ -83,10 +81,19 @@ export const settings = defineSettings({
       idleTicks: fc.constantFrom(45, 70),
       keys: drawKeys(fc),
     }),
-  scope({ mode: _, keys, ...options }) {
+  scope({ mode, keys, ...options }) {
     const protocol = snapshotIsolation({ ...options, clients: similarSessions });
+    const setting: Setting = {
+      ...options,
+      keys,
+      txs: similarTxs,
+      ranges: rangesOf(keys),
+      readers: [reader],
+      modes: [mode],
+      repeats: true,
+    };
     return {
-      protocol,
+      protocol: withSetup(protocol, setting),
       options: { network: 'copies' },
       faults: [...usualFaults, 'clock drift', 'pause'],
       clock: { share: 0.4, drift: 0.05, pause: 40 },
@@ -98,27 +105,9 @@ export const settings = defineSettings({
         ReadOnly: new Set(txsOf([reader])),
         Older: sessionOrder(similarSessions),
       },
-      stepProperties: sessionProperties(options.attemptsMax),
-      timed: timed(options.idleTicks),
     };
   },
   histories: 24,
 });
 
-/** The mapping caches by the identity of a setting. */
-const drawnSettings = new WeakMap<object, Setting>();
-
-export function settingOf(world: World): Setting {
-  const drawn = settings.of(world);
-  if (drawn === undefined) return fixedSettings.get(world.protocol.name) ?? replayedSetting;
-  const setting = drawnSettings.get(drawn) ?? {
-    ...drawn,
-    txs: similarTxs,
-    ranges: rangesOf(drawn.keys),
-    readers: [reader],
-    modes: [drawn.mode],
-    repeats: true,
-  };
-  drawnSettings.set(drawn, setting);
-  return setting;
-}
+export const settingOf = setupOf<Setting>;

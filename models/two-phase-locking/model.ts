@@ -1,17 +1,17 @@
 /** Two-phase locking: the configurations with TLC's answers, the scopes, and the minimum evidence. */
+
 import { defineModel } from 'lockstep/model';
-import { defaultIdleTicks } from '../lib/idle-timeout.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { incarnationMapping } from './incarnation-mapping.ts';
 import { isolation } from './isolation.ts';
 import { lesson } from './lesson.ts';
 import { lockTableScope } from './lock-table.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timed } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import {
-  attemptsMax,
   refined,
   refinedWoundWait,
   refinedWoundWaitLarge,
@@ -58,6 +58,13 @@ const configs = [
     file: 'MCWoundWaitBrokenPreparedWounded.cfg',
     expect: { violation: 'PreparedSurvivesProp', states: 6 },
   },
+  ...brokenConfigs({
+    'MCLockingHistoryBrokenWritesReleased.cfg': 'SerializableInv',
+    'MCLockingHistoryBrokenEarlyGrant.cfg': 'RepeatableReadInv',
+    'MCTwoPhaseLockingBrokenDeadlockLiveness.cfg': 'WaitEndsProp',
+    'MCTwoPhaseLockingBrokenLostWakeup.cfg': 'NoLostWakeupInv',
+    'MCWoundWaitBrokenReadersSpared.cfg': 'WaitsForOlderInv',
+  }),
 ] as const;
 
 export const model = defineModel({
@@ -78,9 +85,7 @@ export const model = defineModel({
     { mapping: woundWaitMapping, config: 'MCWoundWaitReplay.cfg' },
     { mapping: incarnationMapping, config: 'MCIncarnationsReplay.cfg' },
   ],
-  invariants,
-  stepProperties: stepProperties(attemptsMax, 'serializable'),
-  timed: timed(defaultIdleTicks),
+  checks,
   messageChecks: {
     waivedDuplicates: { Begin: 'the first copy only aborts an open transaction of its client' },
   },

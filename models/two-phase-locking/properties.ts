@@ -1,38 +1,26 @@
 /** Properties of the store below the specification: the values that it returns, its lock table, and its idle timeout. */
 import {
+  durableBeforeSent,
+  type NodeChecks,
   type NodeStep,
   nodeInvariant,
   type StepProperty,
   stepProperty,
-  type TimedProperty,
 } from 'lockstep/model';
 import type { Key, Value } from '../../impl/lib/transactions/keys.ts';
 import { type Access, storeName } from '../../impl/lib/transactions/message.ts';
 import type { Lock } from '../../impl/two-phase-locking/locks.ts';
 import type { Isolation, Store } from '../../impl/two-phase-locking/store.ts';
-import { idleTimeout, retransmission } from '../lib/idle-timeout.ts';
+import { idleTimeout } from '../lib/idle-timeout.ts';
 import { awaited, received, sent, sessionProperties } from '../lib/transactions/properties.ts';
+import type { Setting } from './scopes.ts';
 
 const isStore = (_: Store, node: string): boolean => node === storeName;
 
 const conflict = (one: Lock, other: Lock): boolean =>
   one.mode === 'write' && other.range.from <= one.range.from && one.range.from < other.range.to;
 
-export const invariants = [
-  nodeInvariant<Store>(
-    'under wound-wait no request waits for a younger holder',
-    isStore,
-    ({ locks }) => {
-      const timestampOf = (tx: string) => locks.timestamps.get(tx) ?? 0;
-      return locks.queue.every((request) =>
-        [...locks.held].every(
-          ([tx, own]) =>
-            timestampOf(tx) <= timestampOf(request.tx) ||
-            !own.some((one) => conflict(one, request) || conflict(request, one)),
-        ),
-      );
-    },
-  ),
+const invariants = [
   nodeInvariant<Store>('an exclusive lock excludes all other locks', isStore, ({ locks }) =>
     [...locks.held].every(([tx, own]) =>
       [...locks.held].every(
@@ -95,26 +83,12 @@ function isLocked(held: readonly Lock[], access: Access): boolean {
   );
 }
 
-export function stepProperties(attemptsMax: number, isolation: Isolation): readonly StepProperty[] {
+function stepProperties(isolation: Isolation): readonly StepProperty[] {
   const needsLock = ({ type }: Access) =>
     isolation === 'serializable' || type === 'write' || type === 'append';
   return [
-    ...sessionProperties(attemptsMax),
-    stepProperty<Store>(
-      'under wound-wait a retry keeps its timestamp, and any other transaction is the youngest',
-      (step) =>
-        !!received(step, 'Begin') &&
-        step.after.locks.timestamps.size > step.before.locks.timestamps.size,
-      (step) => {
-        const { source, number } = received(step, 'Begin') as { source: string; number: number };
-        const { wounded, locks } = step.before;
-        const timestamp = step.after.locks.timestamps.get(source + number) as number;
-        if (wounded.has(source)) return timestamp === wounded.get(source);
-        return [...wounded.values(), ...locks.timestamps.values()].every(
-          (other) => other < timestamp,
-        );
-      },
-    ),
+    ...sessionProperties,
+    durableBeforeSent(),
     stepProperty<Store>(
       'an access returns the committed data and the own writes',
       (step) => answers(step).length > 0,
@@ -147,11 +121,12 @@ export function stepProperties(attemptsMax: number, isolation: Isolation): reado
   ];
 }
 
-export const timed = (idleTicks: number): readonly TimedProperty[] => [
-  ...retransmission,
-  ...idleTimeout<Store>(idleTicks, ({ transactions }) =>
+export const checks = ({ isolation, idleTicks }: Setting): NodeChecks => ({
+  invariants,
+  stepProperties: stepProperties(isolation),
+  timed: idleTimeout<Store>(idleTicks, ({ transactions }) =>
     [...transactions]
       .filter(([, { waits }]) => waits === null)
       .map(([tx, { steps }]) => [tx, steps]),
   ),
-];
+});

@@ -11,4 +11,21 @@ export const recorded = {
     "MCWoundWait.cfg": [2974, 27291, 13],
     "MCWoundWaitLiveness.cfg": [912, 7732, 12],
   },
+  costs: {
+    "messagesPerOperation": 13.4,
+    "messagesPerOperationWithFault": 10.7,
+    "bytesPerOperation": 1590,
+    "bytesPerOperationWithFault": 1280,
+    "messagesPerTickInOutage": 3.02,
+  },
+  mutants: {
+    "read locks are released after the read": 1,
+    "reads take no lock": 1,
+    "a scan locks only the rows that it found": 1,
+    "the deadlock of two upgrades is overlooked": 9,
+    "readers overtake a waiting writer": 36,
+    "a vanished client keeps its locks": 27,
+    "a late copy of Begin reopens a transaction after a restart": 31,
+    "a wounded transaction retries with a new timestamp": 49,
+  },
 };

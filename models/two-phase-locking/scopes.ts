@@ -1,8 +1,9 @@
 /** The scopes of the model: clients with retries in fixed and drawn settings, and requests without a network for `refine`. */
-import { defineSettings, usualFaults, type World } from 'lockstep/model';
+import { defineSettings, type Protocol, setupOf, usualFaults, withSetup } from 'lockstep/model';
 import type { Tx } from '../../impl/lib/transactions/names.ts';
 import type { DeadlockHandling, Isolation } from '../../impl/two-phase-locking/store.ts';
 import { twoPhaseLocking } from '../../impl/two-phase-locking/two-phase-locking.ts';
+import { defaultIdleTicks } from '../lib/idle-timeout.ts';
 import {
   drawKeys,
   keyConstants,
@@ -12,19 +13,20 @@ import {
   txsOf,
 } from '../lib/transactions/names.ts';
 import type { WorkloadSetting } from '../lib/transactions/workload.ts';
-import { stepProperties, timed } from './properties.ts';
 
-interface Setting extends WorkloadSetting {
+export interface Setting extends WorkloadSetting {
   readonly sessions: readonly string[];
+  readonly idleTicks: number;
   readonly txs: readonly Tx[];
   readonly deadlocks: DeadlockHandling;
   readonly isolation: Isolation;
 }
 
-export const attemptsMax = 2;
+const attemptsMax = 2;
 const sessions = ['a', 'b', 'c', reader];
 
-const replayedSetting: Setting = {
+export const replayedSetting: Setting = {
+  idleTicks: defaultIdleTicks,
   sessions,
   txs: txsOf(sessions),
   keys: ['x', 'y', 'z'],
@@ -42,30 +44,28 @@ const refinedSetting: Setting = {
   ranges: [{ from: 'x', to: 'z' }],
 };
 
+const withSessions = { clients: sessions, attemptsMax, numbersAtOnce: 2 };
+
 /** On connections, which need no incarnations. */
 export const replayedWith = (isolation: Isolation) =>
-  twoPhaseLocking({
-    clients: sessions,
-    attemptsMax,
+  withSetup(twoPhaseLocking({ ...withSessions, isolation, checksIncarnation: false }), {
+    ...replayedSetting,
     isolation,
-    numbersAtOnce: 2,
-    checksIncarnation: false,
   });
-/** On any network. */
-export const unordered = twoPhaseLocking({ clients: sessions, attemptsMax, numbersAtOnce: 2 });
 export const replayed = replayedWith('serializable');
+/** On any network. */
+export const unordered = withSetup(twoPhaseLocking(withSessions), replayedSetting);
 
-const alone = { clients: [], attemptsMax: 1, checksIncarnation: false };
-export const refined = twoPhaseLocking(alone);
-const woundWait = twoPhaseLocking({ ...alone, deadlocks: 'wound-wait' });
-export const refinedWoundWait = { ...woundWait, name: 'wound-wait on one key' };
-export const refinedWoundWaitLarge = { ...woundWait, name: 'wound-wait on two keys' };
+function alone(deadlocks: DeadlockHandling, more: Partial<Setting> = {}): Protocol {
+  const options = { clients: [], attemptsMax: 1, checksIncarnation: false, deadlocks };
+  return withSetup(twoPhaseLocking(options), { ...refinedSetting, deadlocks, ...more });
+}
 
-/** By the name of the protocol, because a mutant's protocol is another object. */
-const woundWaitSettings = new Map<string, Setting>([
-  [refinedWoundWait.name, { ...refinedSetting, deadlocks: 'wound-wait', keys: ['x'], ranges: [] }],
-  [refinedWoundWaitLarge.name, { ...refinedSetting, deadlocks: 'wound-wait' }],
-]);
+export const refined = alone('detection');
+export const refinedWoundWait = alone('wound-wait', { keys: ['x'], ranges: [] });
+export const refinedWoundWaitLarge = alone('wound-wait');
+
+const similar = { sessions: similarSessions, txs: txsOf(similarSessions), repeats: true };
 
 /** Messages are also reordered and duplicated. */
 export const settings = defineSettings({
@@ -82,8 +82,9 @@ export const settings = defineSettings({
     }),
   scope({ clientsCrash, keys, ...options }) {
     const protocol = twoPhaseLocking({ ...options, clients: similarSessions });
+    const setting: Setting = { ...options, ...similar, keys, ranges: rangesOf(keys) };
     return {
-      protocol,
+      protocol: withSetup(protocol, setting),
       options: { network: 'copies' },
       faults: [...usualFaults, 'clock drift', 'pause'],
       clock: { share: 0.4, drift: 0.05, pause: 40 },
@@ -95,18 +96,9 @@ export const settings = defineSettings({
         'Incarnations!Tx': new Set(txsOf(similarSessions)),
         'WoundWait!Tx': new Set(similarSessions),
       },
-      stepProperties: stepProperties(options.attemptsMax, options.isolation),
-      timed: timed(options.idleTicks),
     };
   },
   histories: 48,
 });
 
-const similar = { sessions: similarSessions, txs: txsOf(similarSessions), repeats: true };
-
-export function settingOf(world: World): Setting {
-  const drawn = settings.of(world);
-  if (drawn !== undefined) return { ...drawn, ...similar, ranges: rangesOf(drawn.keys) };
-  const { name, clients } = world.protocol;
-  return woundWaitSettings.get(name) ?? (clients.length === 0 ? refinedSetting : replayedSetting);
-}
+export const settingOf = setupOf<Setting>;

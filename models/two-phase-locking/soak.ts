@@ -1,11 +1,19 @@
 /** The soak of two-phase locking: transactions that deadlock, and clients that fail while they hold locks. */
-import { defineSoak, usualFaults } from 'lockstep/model';
+import { defineSoak, usualFaults, withSetup } from 'lockstep/model';
 import type { DeadlockHandling, Store } from '../../impl/two-phase-locking/store.ts';
 import { twoPhaseLocking } from '../../impl/two-phase-locking/two-phase-locking.ts';
 import { defaultIdleTicks, retryTicks } from '../lib/idle-timeout.ts';
-import { lateCopies, type Memory, restarts } from '../lib/transactions/incarnations.ts';
-import { bounds, clients, finalReads, load, type Setting } from '../lib/transactions/soak.ts';
-import { stepProperties, timed } from './properties.ts';
+import {
+  bounds,
+  clients,
+  finalReads,
+  lateCopies,
+  load,
+  type Memory,
+  restarts,
+  type Setting,
+} from '../lib/transactions/soak.ts';
+import { replayedSetting } from './scopes.ts';
 
 /** Five round trips, and the client's pause between calls. */
 const attemptTicks = 12;
@@ -24,7 +32,8 @@ export const soak = defineSoak<Setting & { readonly deadlocks: DeadlockHandling 
       deadlocks: fc.constantFrom('detection', 'wound-wait'),
     }),
   memory: () => ({ restartsStore: false }),
-  cluster: ({ attemptsMax, deadlocks }) => twoPhaseLocking({ clients, attemptsMax, deadlocks }),
+  cluster: ({ attemptsMax, deadlocks }) =>
+    withSetup(twoPhaseLocking({ clients, attemptsMax, deadlocks }), replayedSetting),
   options: { link: () => ({ order: 'any', lossy: true, duplicating: true }) },
   load,
   operator: restarts,
@@ -37,7 +46,7 @@ export const soak = defineSoak<Setting & { readonly deadlocks: DeadlockHandling 
   ],
   recoversFrom: [lateCopies, 'all down', 'network outage'],
   runs: 7,
-  stress: { build: twoPhaseLocking },
+  stress: { build: (options) => withSetup(twoPhaseLocking(options), replayedSetting) },
   bounds: {
     ...bounds,
     starvationTicks: ({ deadlocks }) =>
@@ -50,8 +59,6 @@ export const soak = defineSoak<Setting & { readonly deadlocks: DeadlockHandling 
       defaultIdleTicks + retryTicks + (deadlocks === 'wound-wait' ? turnTicks : 0),
   },
   condition: true,
-  stepProperties: ({ attemptsMax }) => stepProperties(attemptsMax, 'serializable'),
-  timed: timed(defaultIdleTicks),
   checks: [
     {
       name: 'no lock is left',

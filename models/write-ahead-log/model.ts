@@ -1,14 +1,16 @@
 /** The write-ahead log: the configurations with TLC's answers, the scopes, and the minimum evidence. */
+
 import { defineModel } from 'lockstep/model';
-import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
+import { isIdleTimer } from '../lib/idle-timeout.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timed } from './properties.ts';
+import { checks } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedPair, replayed, replayedWal, sectorBytes, settings } from './scopes.ts';
+import { refined, refinedPair, replayed, sectorBytes, settings } from './scopes.ts';
 import { soak } from './soak.ts';
 import { atomicMap, owner, sessions, settled } from './workload.ts';
 
@@ -30,6 +32,13 @@ const configs = [
   { file: 'MCWriteAheadLogDebugGarbage.cfg', expect: { violation: 'DebugGarbage', states: 9 } },
   { file: 'MCWriteAheadLogDebugWrapped.cfg', expect: { violation: 'DebugWrapped', states: 18 } },
   'MCIdleTimeout.cfg',
+  ...brokenConfigs({
+    'MCWriteAheadLogBrokenNewerSynced.cfg': 'DurableInv',
+    'MCWriteAheadLogBrokenTruncateRollback.cfg': 'AtomicInv',
+    'MCWriteAheadLogBrokenCommitsNotRecorded.cfg': 'AtomicInv',
+    'MCWriteAheadLogBrokenNotRewritten.cfg': 'RefinesDurableMap',
+    'MCIdleTimeoutBrokenNoTimeout.cfg': 'LocksReleasedProp',
+  }),
 ] as const;
 
 export const model = defineModel({
@@ -44,9 +53,7 @@ export const model = defineModel({
   recorded,
   configs,
   mapping,
-  invariants,
-  stepProperties: stepProperties(replayedWal.segments * replayedWal.segmentFrames),
-  timed: timed(defaultIdleTicks),
+  checks,
   messageChecks: {},
   fairness: { retransmits: true },
   replay: {

@@ -39,7 +39,6 @@ const inTransit =
 /** The oldest copy of this type from one to the other; of this transaction, if one is named. */
 export const deliver = inTransit('deliver');
 export const drop = inTransit('drop');
-export const duplicate = inTransit('duplicate');
 
 /** The syncs with which a new or restarted store rewrites its ring. */
 export const boot: readonly Move[] = [
@@ -48,7 +47,7 @@ export const boot: readonly Move[] = [
   synced('segment'),
   synced('segment'),
 ];
-export const format: readonly Move[] = [synced('format')];
+const format: readonly Move[] = [synced('format')];
 
 /** A put arrives and is answered. */
 export const put = (client: string): readonly Move[] => [

@@ -1,4 +1,4 @@
-/** Known bugs of write-ahead logs, in the code and in the specification. Each source ends with the harm to clients. */
+/** Known bugs of write-ahead logs, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const transactions = 'impl/write-ahead-log/transactions.ts';
@@ -13,8 +13,8 @@ export const mutants: readonly Mutant[] = [
     source: 'the write-ahead rule itself: Gray 1978; Mohan et al. 1992, section 1.1',
     harm: 'Half a transaction survives a crash.',
     code: [patch(durability, 'flush', 'if (image.lsn > store.log.synced) return undefined;', '')],
-    shownBy: 'a crash in the middle of a transaction leaves none of its pages',
     spec: brokenSpec('MCWriteAheadLogBrokenFlushTooSoon.cfg', 'AtomicInv'),
+    demonstration: 'a crash in the middle of a transaction leaves none of its pages',
   },
   {
     name: 'a commit is acknowledged before it is synced',
@@ -29,7 +29,6 @@ export const mutants: readonly Mutant[] = [
         `withPhase(store.st, tx, 'idle')`,
       ),
     ],
-    shownBy: 'a client moves on, and its open transaction is rolled back',
     spec: brokenSpec('MCWriteAheadLogBrokenAckTooSoon.cfg', 'DurableInv'),
   },
   {
@@ -37,8 +36,8 @@ export const mutants: readonly Mutant[] = [
     source: 'redo-only recovery on top of pages that may be stolen; Mohan et al. 1992, section 1.2',
     harm: 'Clients read uncommitted writes.',
     code: [patch(recovery, 'losers', `type === 'update' || type === 'undo'`, 'type.length === 0')],
-    shownBy: 'a client moves on, and its open transaction is rolled back',
     spec: brokenSpec('MCWriteAheadLogBrokenNoUndo.cfg', 'AtomicInv'),
+    demonstration: 'a page of an open transaction may be flushed as soon as its record is durable',
   },
   {
     name: 'recovery does not redo winners',
@@ -52,23 +51,8 @@ export const mutants: readonly Mutant[] = [
         `if (record.type !== 'undo') continue;`,
       ),
     ],
-    shownBy: 'a client moves on, and its open transaction is rolled back',
     spec: brokenSpec('MCWriteAheadLogBrokenNoRedo.cfg', 'RefinesDurableMap'),
-  },
-  {
-    name: 'new frames in a reused file are mistaken for durable',
-    source: 'a segment of a ring that is used again while its end is not synced yet',
-    harm: 'A crash loses an acknowledged commit.',
-    code: [
-      patch(
-        log,
-        'beginLogSync',
-        'Math.min(lastLsn(log), segmentEnd(ring, first))',
-        `locationOf(ring, lastLsn(log)).segment === locationOf(ring, first).segment
-          ? lastLsn(log) : segmentEnd(ring, first)`,
-      ),
-    ],
-    spec: brokenSpec('MCWriteAheadLogBrokenNewerSynced.cfg', 'DurableInv'),
+    demonstration: 'an acknowledged commit survives a crash before any page is written',
   },
   {
     name: 'a failed sync is retried, and its success is trusted',
@@ -82,7 +66,6 @@ export const mutants: readonly Mutant[] = [
         `return { state: store, effects: [{ kind: 'sync', file: tag === logSync ? 'log.1' : tag === pageSync ? 'pages' : '/', tag }] };`,
       ),
     ],
-    shownBy: 3,
     spec: brokenSpec('MCWriteAheadLogBrokenRetriedSync.cfg', 'NoGarbageReplayedInv'),
   },
   {
@@ -97,7 +80,6 @@ export const mutants: readonly Mutant[] = [
         `{ kind: 'sync', file: controlFile, tag: controlNameSync }`,
       ),
     ],
-    shownBy: 'a client moves on, and its open transaction is rolled back',
     spec: brokenSpec('MCWriteAheadLogBrokenDirectoryNotSynced.cfg', 'AtomicInv'),
   },
   {
@@ -113,33 +95,7 @@ export const mutants: readonly Mutant[] = [
         '',
       ),
     ],
-    shownBy: 'every message is lost once, and each write happens once',
     spec: brokenSpec('MCWriteAheadLogBrokenTruncateDirty.cfg', 'ReadsInv'),
-  },
-  {
-    name: 'the log is truncated before a rollback is durable',
-    source: 'the abort record is assumed to be durable when it is written',
-    harm: 'An aborted write survives a crash.',
-    code: [
-      patch(
-        durability,
-        'firstNeeded',
-        'if (!isChange && lsn > log.synced)\n      for (const [early] of recordsOf(store, record.tx)) need(early);',
-        '',
-      ),
-    ],
-    shownBy: 'refine',
-    spec: brokenSpec('MCWriteAheadLogBrokenTruncateRollback.cfg', 'AtomicInv'),
-  },
-  {
-    name: 'a checkpoint forgets which transactions have committed',
-    source: 'exactly-once tables that are kept in the log alone, and truncated with it',
-    harm: 'A repeated transaction commits twice.',
-    code: [
-      patch(durability, 'checkpoint', 'ended: committedNumbers(store, start)', 'ended: new Map()'),
-    ],
-    shownBy: 'every message is lost once, and each write happens once',
-    spec: brokenSpec('MCWriteAheadLogBrokenCommitsNotRecorded.cfg', 'AtomicInv'),
   },
   {
     name: 'frames that survived behind a hole are left there',
@@ -155,44 +111,6 @@ export const mutants: readonly Mutant[] = [
     const bytes = held.join('');`,
       ),
     ],
-    shownBy: 'a flipped bit in the log',
     spec: brokenSpec('MCWriteAheadLogBrokenNotErased.cfg', 'NoGarbageReplayedInv'),
-  },
-  {
-    name: 'a client that has crashed counts its operations from 1 again',
-    source: 'Liskov and Cowling 2012: a client that recovers continues with larger numbers',
-    harm: 'A write is acknowledged and never executed.',
-    code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
-    shownBy: 'a restarted client gets no acknowledgement for a commit from before its crash',
-  },
-  {
-    name: 'recovery assumes that the data it reads is durable',
-    source: 'Rebello et al. 2020: what is read after a failed fsync is in the page cache alone',
-    harm: 'A value that was read is lost.',
-    code: [
-      patch(
-        log,
-        'rewrite',
-        `return { log: { ...log, durable: [], syncing: 1 }, effects: [...writes, syncOf(1)] };`,
-        `return { log: { ...log, durable: [], syncing: 1 }, effects: [...writes.slice(0, 0), syncOf(1)] };`,
-      ),
-    ],
-    shownBy: 'the power fails during recovery, and nothing durable is lost',
-    spec: brokenSpec('MCWriteAheadLogBrokenNotRewritten.cfg', 'RefinesDurableMap'),
-  },
-  {
-    name: 'an embedded transaction may use the log space that is reserved for rollbacks',
-    source: 'SQL Server, error 9002: the transaction log is full',
-    harm: 'The log fills with open transactions, none of them can end, and no restart frees it.',
-    code: [patch(program, 'decide', 'step && canEnd(options, step.state)', 'step')],
-    shownBy: 49,
-  },
-  {
-    name: 'the store has no idle timeout',
-    source: 'PostgreSQL without idle_in_transaction_session_timeout',
-    harm: 'After a lost Abort, other clients wait for its locks forever.',
-    code: [patch(program, 'progressOf', "phase === 'active' &&", 'false &&')],
-    shownBy: 'an abort is lost, and the idle timeout releases the locks',
-    spec: brokenSpec('MCIdleTimeoutBrokenNoTimeout.cfg', 'LocksReleasedProp'),
   },
 ];

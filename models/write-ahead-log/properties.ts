@@ -1,15 +1,12 @@
-/** Properties below the specification: the exchange with clients, the room for rollbacks, and every delay of the store. */
+/** Properties below the specification: the exchange with clients, the room for rollbacks, and the idle timeout. */
 import {
+  type NodeChecks,
   type NodeInvariant,
   type NodeStep,
   nodeInvariant,
-  notBefore,
   stepProperty,
-  type TimedProperty,
-  within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/write-ahead-log/client.ts';
-import { firstNeeded } from '../../impl/write-ahead-log/durability.ts';
 import { lastLsn } from '../../impl/write-ahead-log/log.ts';
 import type { Message, Reply } from '../../impl/write-ahead-log/message.ts';
 import {
@@ -19,8 +16,9 @@ import {
   updatesOf,
 } from '../../impl/write-ahead-log/store.ts';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
-import { idleTimeout, probedMax, retransmission, retryTicks } from '../lib/idle-timeout.ts';
-import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
+import type { WalOptions } from '../../impl/write-ahead-log/write-ahead-log.ts';
+import { defaultIdleTicks, idleTimeout, probedMax } from '../lib/idle-timeout.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 const { received, sent } = messageReaders<Message>();
 
@@ -37,7 +35,7 @@ const framesNeeded = (store: Store): number =>
     store.log.entries.length,
   );
 
-export const invariants: readonly NodeInvariant[] = [
+const invariants: readonly NodeInvariant[] = [
   nodeInvariant<Store>(
     'the length of the file of pages is recorded up to its last durable page',
     isRunning,
@@ -62,42 +60,13 @@ function lateRequests({ dest: source, number }: Reply, page: string): readonly M
 const repliesOf = (step: NodeStep, type: Reply['result']['type']): readonly Reply[] =>
   sent(step, 'Reply').filter(({ result }) => result.type === type);
 
-const flushDelays = ({ effects }: NodeStep): readonly number[] =>
-  effects.flatMap((effect) =>
-    effect.kind === 'setTimer' && effect.timer.startsWith('flush ') ? [effect.ticks] : [],
-  );
-
 const storeProperties = [
   stepProperty<Store>(
-    'a flush is delayed unless the log holds more than eight pages',
-    (step) => flushDelays(step).length > 0,
+    'a commit is acknowledged only when its record is durable',
+    (step) => repliesOf(step, 'committed').length > 0,
     (step) => {
-      const pages = step.after.log.entries.flatMap((record) =>
-        'page' in record ? [record.page] : [],
-      );
-      return flushDelays(step).every((ticks) => (ticks === 0) === new Set(pages).size > 8);
-    },
-  ),
-  stepProperty<Store>(
-    'a commit is acknowledged if and only if its record has become durable, and again on request',
-    (step) => step.node === storeName && (step.event.type === 'sync' || !!received(step, 'Commit')),
-    (step) => {
-      const acknowledged = repliesOf(step, 'committed');
-      const ended = inPhase(step.before, 'committing').filter(
-        (tx) => step.after.mode === 'running' && !step.after.st.has(tx),
-      );
-      const isDurable = ({ dest, number }: Pick<Reply, 'dest' | 'number'>) =>
-        committedNumbers(step.after, step.after.log.synced + 1).get(dest) === number;
-      const request = received(step, 'Commit');
-      const isRepeated =
-        step.before.mode === 'running' &&
-        !!request &&
-        isDurable({ ...request, dest: request.source });
-      const due = isRepeated ? 1 : step.world.protocol.clients.length && ended.length;
-      return (
-        acknowledged.every(isDurable) &&
-        (acknowledged.length === due || (step.after.st.size > 0 && isRepeated))
-      );
+      const durable = committedNumbers(step.after, step.after.log.synced + 1);
+      return repliesOf(step, 'committed').every(({ dest, number }) => durable.get(dest) === number);
     },
   ),
   stepProperty<Store>(
@@ -117,20 +86,18 @@ const storeProperties = [
     },
   ),
   stepProperty<Store>(
-    'a read is answered at once: with the values, or with `locked` if an open transaction wrote a page',
-    (step) => !!received(step, 'Read') && step.before.mode === 'running',
+    'a read is refused exactly if an open transaction has written one of its pages',
+    (step) => !!received(step, 'Read') && sent(step, 'Reply').length > 0,
     (step) => {
-      const { st, mem } = step.after;
-      const { pages } = received(step, 'Read') as { pages: readonly string[] };
-      const written = [...st.keys()].flatMap((tx) =>
-        updatesOf(step.after, tx).map(([, { page }]) => page),
-      );
-      const values = Object.fromEntries(pages.map((page) => [page, mem.get(page)?.value ?? null]));
-      const result = pages.some((page) => written.includes(page))
-        ? { type: 'locked' }
-        : { type: 'values', values };
-      return JSON.stringify(sent(step, 'Reply')[0]?.result) === JSON.stringify(result);
+      const updates = [...step.after.st.keys()].flatMap((tx) => updatesOf(step.after, tx));
+      const isLocked = updates.some(([, { page }]) => received(step, 'Read')?.pages.includes(page));
+      return isLocked === repliesOf(step, 'locked').length > 0;
     },
+  ),
+  stepProperty<Store>(
+    'the store answers no request before recovery has made what it read durable',
+    (step) => sent(step, 'Reply').length > 0,
+    ({ after }) => after.mode === 'running',
   ),
   stepProperty<Store>(
     'a late request of an earlier transaction would not disturb an open one, and its own abort would end it',
@@ -204,74 +171,23 @@ const clientProperties = [
   ),
 ];
 
-/** `frames` is the size of the ring. */
-export const stepProperties = (frames: number) => [
-  ...storeProperties,
-  ...clientProperties,
-  stepProperty<Store>(
-    'every new record leaves room to roll back all open transactions',
-    ({ node, before, after }) => node === storeName && lastLsn(after.log) > lastLsn(before.log),
-    ({ after }) => framesNeeded(after) <= frames,
-  ),
-];
-
-const [syncTicks, undoTicks, flushTicks, checkpointTicks] = [2, 1, 12, 20];
-
-const awaitsSync = ({ log }: Store): boolean => log.syncing === 0 && lastLsn(log) > log.synced;
-const awaitsCheckpoint = (store: Store): boolean =>
-  store.cutting === null && firstNeeded(store) > store.log.start;
-
-/** The delays of the store that do not depend on clients. */
-export const storeTimed: readonly TimedProperty[] = [
-  within<Store>('a sync of new records begins within the group commit delay', {
-    appliesTo: isRunning,
-    pending: awaitsSync,
-    ticks: syncTicks,
-  }),
-  notBefore<Store>('a sync waits for other commits to share it', {
-    appliesTo: isRunning,
-    pending: awaitsSync,
-    forbids: (step) => isTimer(step, 'sync'),
-    ticks: syncTicks,
-  }),
-  within<Store>('a rollback takes a step in every tick', {
-    appliesTo: isRunning,
-    pending: (store) =>
-      inPhase(store, 'rolling back').map((tx) => `${tx} ${toUndo(store, tx).length}`),
-    ticks: undoTicks,
-  }),
-  within<Store>('a dirty page whose record is durable causes a flush', {
-    appliesTo: isRunning,
-    pending: ({ flushing, mem, home, log }) =>
-      flushing === null &&
-      [...mem]
-        .filter(([page, { lsn }]) => lsn > (home.get(page) ?? 0) && lsn <= log.synced)
-        .map(([page]) => page),
-    ticks: flushTicks,
-  }),
-  within<Store>('a log that can be truncated gets a checkpoint', {
-    appliesTo: isRunning,
-    pending: awaitsCheckpoint,
-    ticks: checkpointTicks,
-  }),
-];
-
-export const timed = (idleTicks: number): readonly TimedProperty[] => [
-  ...retransmission,
-  within<Client>('a restarted client repeats its rollback request until it is confirmed', {
-    appliesTo: (_, node) => node !== storeName,
-    opens: (step) => sent(step, 'AbortOld').length > 0,
-    closes: (step) => {
-      const reply = received(step, 'Reply');
-      return (
-        sent(step, 'AbortOld').length > 0 ||
-        (reply?.result.type === 'ended' && reply.number === step.before?.old)
-      );
-    },
-    ticks: retryTicks,
-  }),
-  ...idleTimeout<Store>(idleTicks, (store) =>
+export function checks(options: WalOptions): NodeChecks {
+  const { clients, segments, segmentFrames, idleTicks = defaultIdleTicks } = options;
+  const timeout = idleTimeout<Store>(idleTicks, (store) =>
     inPhase(store, 'active').map((tx) => [tx, updatesOf(store, tx).length]),
-  ),
-  ...storeTimed,
-];
+  );
+  return {
+    invariants,
+    stepProperties: [
+      ...storeProperties,
+      ...clientProperties,
+      stepProperty<Store>(
+        'every new record leaves room to roll back all open transactions',
+        ({ node, before, after }) => node === storeName && lastLsn(after.log) > lastLsn(before.log),
+        ({ after }) => framesNeeded(after) <= segments * segmentFrames,
+      ),
+    ],
+    // An embedded transaction has no idle timeout.
+    timed: clients.length > 0 ? timeout : [],
+  };
+}

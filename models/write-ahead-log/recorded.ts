@@ -11,4 +11,21 @@ export const recorded = {
     "MCWriteAheadLogStealLarge.cfg": [27988, 94624, 33],
     "MCIdleTimeout.cfg": [584, 1251, 27],
   },
+  costs: {
+    "messagesPerOperation": 16.2,
+    "messagesPerOperationWithFault": 20.3,
+    "bytesPerOperation": 1000,
+    "bytesPerOperationWithFault": 1250,
+    "messagesPerTickInOutage": 0.1,
+  },
+  mutants: {
+    "a page is flushed before its log record is durable": 1,
+    "a commit is acknowledged before it is synced": 1,
+    "recovery does not undo losers": 15,
+    "recovery does not redo winners": 3,
+    "a failed sync is retried, and its success is trusted": 3,
+    "the control file is renamed, but its folder is not synced": 1,
+    "the log is truncated before the pages of its records are durable": 1,
+    "frames that survived behind a hole are left there": 3,
+  },
 };

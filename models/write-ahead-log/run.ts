@@ -1,15 +1,16 @@
 /** The scope of `lockstep run`: a log and pages of the usual sizes, and a longer workload than in the simulator. */
-import { callsOf, openOperation, type RunScopeDefinition } from 'lockstep/model';
+import { callsOf, openOperation, type RunScopeDefinition, withSetup } from 'lockstep/model';
 import { writeAheadLog } from '../../impl/write-ahead-log/write-ahead-log.ts';
 import { replayedWal } from './scopes.ts';
 import { operations } from './workload.ts';
 
-const { pages, clients } = replayedWal;
+const { pages, clients, txs } = replayedWal;
+const options = { pages, clients, segments: 4, segmentFrames: 64 };
 /** The limit for each client: every operation with an unknown outcome makes the history harder to check. */
 const callsMax = 200;
 
 export const run: RunScopeDefinition = {
-  protocol: () => writeAheadLog({ pages, clients, segments: 4, segmentFrames: 64 }),
+  protocol: () => withSetup(writeAheadLog(options), { ...options, txs }),
   workload: (world) =>
     world.protocol.clients.flatMap((node) => {
       const calls = callsOf(world, node);

@@ -1,5 +1,12 @@
 /** The scopes of the model, fixed and drawn, with the names of their transactions. */
-import { defineSettings, similarNames, type World } from 'lockstep/model';
+import {
+  defineSettings,
+  type Protocol,
+  setupOf,
+  similarNames,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import type { Tx } from '../../impl/write-ahead-log/record.ts';
 import type { StoreOptions } from '../../impl/write-ahead-log/store.ts';
 import {
@@ -7,9 +14,9 @@ import {
   type WalOptions,
   writeAheadLog,
 } from '../../impl/write-ahead-log/write-ahead-log.ts';
+import { cached } from '../lib/cached.ts';
 import { sessionOrder, txsOf } from '../lib/transactions/names.ts';
 import { embedded, operationsMax, rollbacksEnd } from './embedded.ts';
-import { stepProperties, storeTimed, timed } from './properties.ts';
 
 /** Frames, pages and control files take one sector each. */
 export const sectorBytes = 64;
@@ -41,18 +48,11 @@ const pairWal: Setting = {
   lsnMax: 3,
   txs: ['a1', 'b1'],
 };
-const refinedWal: Setting = { ...pairWal, txs: ['a1'] };
+const protocolFor = (setting: Setting): Protocol => withSetup(writeAheadLog(setting), setting);
 
-export const replayed = writeAheadLog(replayedWal);
-const bare = writeAheadLog(pairWal);
-export const refined = { ...bare, name: 'one transaction' };
-export const refinedPair = { ...bare, name: 'two transactions' };
-
-/** Keyed by the name of the protocol, because a mutant's protocol is another object. */
-const fixedSettings = new Map([
-  [refined.name, refinedWal],
-  [refinedPair.name, pairWal],
-]);
+export const replayed = protocolFor(replayedWal);
+export const refined = protocolFor({ ...pairWal, txs: ['a1'] });
+export const refinedPair = protocolFor(pairWal);
 
 const similarSessions = ['a', 'ac', 'c'];
 const similarTxs = txsOf(similarSessions, operationsMax);
@@ -77,11 +77,7 @@ export const settings = defineSettings({
         ...rest,
       })),
   scope(setting) {
-    const protocol = writeAheadLog({
-      ...setting,
-      ...similar,
-      ...(setting.isEmbedded && noClients),
-    });
+    const protocol = protocolFor({ ...setting, ...similar, ...(setting.isEmbedded && noClients) });
     const load = setting.isEmbedded
       ? { workload: embedded(similarSessions, setting.pages), survives: [], settled: rollbacksEnd }
       : { survives: [['a'], ['ac', 'c']] };
@@ -97,23 +93,12 @@ export const settings = defineSettings({
         Segments: setting.segments,
         SegmentFrames: setting.segmentFrames,
       },
-      stepProperties: stepProperties(setting.segments * setting.segmentFrames),
-      timed: setting.isEmbedded ? storeTimed : timed(setting.idleTicks),
     };
   },
   histories: 20,
 });
 
-export function settingOf(world: World): Setting {
-  const drawn = settings.of(world);
-  return drawn ? { ...drawn, ...similar } : (fixedSettings.get(world.protocol.name) ?? replayedWal);
-}
+export const settingOf = setupOf<Setting>;
 
-const options = new WeakMap<object, StoreOptions>();
-
-export function optionsOf(world: World): StoreOptions {
-  const setting = settings.of(world) ?? settingOf(world);
-  const known = options.get(setting) ?? storeOptions(settingOf(world));
-  options.set(setting, known);
-  return known;
-}
+const storeOptionsOf = cached((setting: Setting) => storeOptions(setting));
+export const optionsOf = (world: World): StoreOptions => storeOptionsOf(settingOf(world));

@@ -1,9 +1,8 @@
 /** The soak of the write-ahead log: a small ring is reused many times, through crashes, torn writes and failed syncs. */
-import { defineSoak, nodeNames } from 'lockstep/model';
+import { defineSoak, nodeNames, withSetup } from 'lockstep/model';
 import type { Store } from '../../impl/write-ahead-log/store.ts';
 import { writeAheadLog } from '../../impl/write-ahead-log/write-ahead-log.ts';
 import { defaultIdleTicks, retryTicks } from '../lib/idle-timeout.ts';
-import { stepProperties } from './properties.ts';
 
 interface Setting {
   readonly pages: number;
@@ -28,9 +27,6 @@ const segmentFramesOf = ({ pages, segments, spareFrames }: Setting): number =>
   Math.ceil((2 * pages + spareFrames) / segments);
 
 const conflicts = { waived: 'an operation that finds a page locked fails at once' };
-const failedAttempts = {
-  waived: 'any number of operations may fail on a lock between two commits',
-};
 
 export const soak = defineSoak<Setting>({
   draw: (fc) =>
@@ -42,7 +38,8 @@ export const soak = defineSoak<Setting>({
   cluster(setting) {
     const { segments } = setting;
     const segmentFrames = segmentFramesOf(setting);
-    return writeAheadLog({ pages: pagesOf(setting), clients, segments, segmentFrames, blockBytes });
+    const options = { pages: pagesOf(setting), clients, segments, segmentFrames, blockBytes };
+    return withSetup(writeAheadLog(options), options);
   },
   options: { sectorBytes: blockBytes / 2 },
   load({ setting, random, sequence }) {
@@ -64,7 +61,6 @@ export const soak = defineSoak<Setting>({
     { name: 'a client cannot receive', kind: 'inbound partition', among: clients },
   ],
   recoversFrom: ['all down', 'network outage'],
-  stepProperties: (setting) => stepProperties(setting.segments * segmentFramesOf(setting)),
   ticks: 300,
   stress: { build: writeAheadLog },
   bounds: {
@@ -75,12 +71,6 @@ export const soak = defineSoak<Setting>({
     starvationTicks: conflicts,
     errorRate: conflicts,
     errorRateWithFault: conflicts,
-    messagesPerOperation: failedAttempts,
-    messagesPerOperationWithFault: failedAttempts,
-    bytesPerOperation: failedAttempts,
-    bytesPerOperationWithFault: failedAttempts,
-    // Each client repeats one request, and perhaps the rollback after its restart. The store may answer each.
-    messagesPerTickInOutage: (4 * clients.length) / retryTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, slackBytes: 1000 },

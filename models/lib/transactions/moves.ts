@@ -1,5 +1,6 @@
 /** Shorthands for the scenarios of transactional stores. */
-import type { Event, Move } from 'lockstep/model';
+
+import type { FinishedRun, Move } from 'lockstep/model';
 import { type Access, storeName } from '../../../impl/lib/transactions/message.ts';
 
 export const read = (key: string): Access => ({ type: 'read', key });
@@ -7,25 +8,14 @@ export const append = (key: string, value: string): Access => ({ type: 'append',
 export const write = (key: string, value: string): Access => ({ type: 'write', key, value });
 export const scan = (from: string, to: string): Access => ({ type: 'scan', from, to });
 
-export const calling = (node: string, ...accesses: readonly Access[]) =>
+const calling = (node: string, ...accesses: readonly Access[]) =>
   ({ type: 'call', node, operation: { accesses } }) as const;
 export const call =
   (node: string, ...accesses: readonly Access[]): Move =>
   () => [calling(node, ...accesses)];
-export const giveUp =
-  (node: string): Move =>
-  () => [{ type: 'input', node, input: { type: 'give up' } }];
 export const timer =
   (name: string, node: string = storeName): Move =>
   () => [{ type: 'timer', node, timer: name }];
-export const crash: Move = () => [{ type: 'crash', node: storeName }];
-export const restart: Move = () => [{ type: 'restart', node: storeName }];
-
-/** A client crashes and comes back. */
-export const reboot = (node: string): readonly Event[] => [
-  { type: 'crash', node },
-  { type: 'restart', node },
-];
 
 /** The next message on this connection, if there is one. */
 const deliver =
@@ -41,3 +31,12 @@ export const turns = (client: string, count: number): readonly Move[] =>
     deliver(client, storeName),
     deliver(storeName, client),
   ]).flat();
+
+/** The clients' results, in the order of their calls. */
+export const results = ({ world }: FinishedRun): string =>
+  world.history
+    .map(({ process, outcome }) => {
+      const result = outcome?.type === 'ok' ? JSON.stringify(outcome.output) : outcome?.type;
+      return `${process} ${result ?? 'waits'}`;
+    })
+    .join(', ');

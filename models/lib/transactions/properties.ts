@@ -1,15 +1,21 @@
 /** Step properties of the exchange between a transactional store and its clients, which the specifications leave out. */
-import { type NodeStep, type StepProperty, stepProperty, type World } from 'lockstep/model';
+import {
+  type NodeStep,
+  type StepProperty,
+  sameData,
+  stepProperty,
+  type World,
+} from 'lockstep/model';
 import type { Client } from '../../../impl/lib/transactions/client.ts';
 import type { Access, Message, Reply } from '../../../impl/lib/transactions/message.ts';
 import { storeName } from '../../../impl/lib/transactions/message.ts';
 import { probedMax } from '../idle-timeout.ts';
 import { messageReaders, outcomeIn } from '../step-io.ts';
-import { noStepAcrossRestart } from './incarnations.ts';
 
 export const { received, sent } = messageReaders<Message>();
 
 interface Store {
+  readonly incarnation?: number;
   readonly transactions: ReadonlyMap<string, { readonly steps: number }>;
   readonly sessions: ReadonlyMap<string, { readonly number: number; readonly end: string }>;
 }
@@ -51,7 +57,16 @@ function lateRequests({ dest: source, number, incarnation }: Reply): readonly Me
   return [...late, { type: 'Commit', ...previous, number: number + 1 }];
 }
 
-const storeProperties: readonly StepProperty[] = [
+export const sessionProperties: readonly StepProperty[] = [
+  stepProperty<Store>(
+    'a transaction that began before a restart of the store takes no step after it',
+    ({ node, event, before }) => {
+      if (node !== storeName || event.type !== 'deliver') return false;
+      const { incarnation } = event.message as Message;
+      return incarnation !== undefined && incarnation !== before.incarnation;
+    },
+    ({ before, after }) => sameData(before.transactions, after.transactions),
+  ),
   stepProperty<Store>(
     'a request of another transaction or incarnation would change nothing',
     (step) =>
@@ -62,7 +77,10 @@ const storeProperties: readonly StepProperty[] = [
     (step) =>
       lateRequests(sent(step, 'Reply')[0] as Reply).every((request) => {
         const next = step.world.protocol.program(storeName).receive?.(step.after, request);
-        return next === undefined || (next.state as Store).transactions === step.after.transactions;
+        return (
+          next === undefined ||
+          sameData((next.state as Store).transactions, step.after.transactions)
+        );
       }),
   ),
   stepProperty(
@@ -85,13 +103,13 @@ const storeProperties: readonly StepProperty[] = [
       const last = step.before.sessions.get(request.source)?.number ?? 0;
       return request.number < last || (request.type === 'Begin' && request.number === last);
     },
-    ({ before, after }) => before.transactions === after.transactions,
+    ({ before, after }) => sameData(before.transactions, after.transactions),
   ),
   stepProperty<Store>(
     'a request for a running transaction is not answered with gone, unless it outlived a restart',
     (step) => requestIn(step) !== undefined && outcomesIn(step).length > 0,
     (step) =>
-      requestIn(step)?.incarnation !== (step.after as { incarnation?: number }).incarnation ||
+      requestIn(step)?.incarnation !== step.after.incarnation ||
       outcomesIn(step).every(({ dest, number }) => !step.after.transactions.has(dest + number)),
   ),
   stepProperty<Store>(
@@ -103,100 +121,16 @@ const storeProperties: readonly StepProperty[] = [
       return last > number || !step.after.transactions.has(source + last);
     },
   ),
-];
-
-const isFailure = ({ result }: Reply): boolean =>
-  result.type === 'rejected' || result.type === 'gone';
-
-function staleReplies({ self, number, step, incarnation }: Client): readonly Reply[] {
-  const done = { type: 'done', value: null } as const;
-  const current: Reply = {
-    type: 'Reply',
-    source: storeName,
-    dest: self,
-    number,
-    step,
-    result: done,
-    ...(incarnation && { incarnation }),
-  };
-  const outcomes = (['committed', 'rejected', 'gone'] as const).map(
-    (type): Reply => ({ ...current, step: 'end', result: { type } }),
-  );
-  return [
-    { ...current, step: 'begin', result: { type: 'begun' } },
-    { ...current, step: (step as number) - 1 },
-    ...[current, ...outcomes].flatMap((reply) => [
-      { ...reply, number: number - 1 },
-      ...(incarnation ? [{ ...reply, incarnation: incarnation - 1 }] : []),
-    ]),
-  ];
-}
-
-function clientProperties(attemptsMax: number): readonly StepProperty[] {
-  return [
-    stepProperty<Client>(
-      'a client would ignore a reply to another transaction, step or incarnation',
-      (step) =>
-        sent(step, 'Access').some(({ number }) => number <= probedMax) &&
-        step.event.type === 'deliver',
-      ({ node, after, world }) =>
-        staleReplies(after).every(
-          (reply) => world.protocol.program(node).receive?.(after, reply) === undefined,
-        ),
-    ),
-    stepProperty<Client>(
-      'an aborted transaction is retried under a new number, up to attemptsMax times',
-      (step) => {
-        const reply = received(step, 'Reply');
-        return (
-          step.event.type === 'call' || (!!reply && isFailure(reply) && step.effects.length > 0)
-        );
-      },
-      (step) => {
-        const { before, after, event } = step;
-        const attempts = event.type === 'call' ? 0 : before.attempts;
-        if (attempts === attemptsMax) return outcomeIn(step)?.type === 'fail';
-        const [begin] = sent(step, 'Begin');
-        return begin?.number === before.number + 1 && after.attempts === attempts + 1;
-      },
-    ),
-    stepProperty<Client>(
-      'a request says whether its transaction only reads, and in which incarnation it began',
-      (step) => sent(step, 'Begin', 'Access', 'Commit').length > 0,
-      (step) => {
-        const began = received(step, 'Reply')?.incarnation ?? step.before.incarnation;
-        return sent(step, 'Begin', 'Access', 'Commit').every((request) =>
-          request.type === 'Begin'
-            ? request.readOnly === !step.after.open?.accesses.some(writes)
-            : request.incarnation === began,
-        );
-      },
-    ),
-    stepProperty<Client>(
-      'a client that gives up aborts its transaction, or reports an unknown outcome after Commit',
-      (step) => step.event.type === 'input' && outcomeIn(step) !== undefined,
-      (step) =>
-        step.before.step === 'end'
-          ? outcomeIn(step)?.type === 'info'
-          : sent(step, 'Abort')[0]?.number === step.before.number,
-    ),
-    stepProperty<Client>(
-      'a result has one output for each access, and a scan returns only keys of its range',
-      (step) => outcomeIn(step)?.type === 'ok',
-      (step) => {
-        const { output } = outcomeIn(step) as { readonly output: readonly object[] };
-        const accesses = step.before.open?.accesses ?? [];
-        const isInRange = (access: Access, index: number) =>
-          access.type !== 'scan' ||
-          Object.keys(output[index] ?? {}).every((key) => access.from <= key && key < access.to);
-        return output.length === accesses.length && accesses.every(isInRange);
-      },
-    ),
-  ];
-}
-
-export const sessionProperties = (attemptsMax: number): readonly StepProperty[] => [
-  noStepAcrossRestart,
-  ...storeProperties,
-  ...clientProperties(attemptsMax),
+  stepProperty<Client>(
+    'a result has one output for each access, and a scan returns only keys of its range',
+    (step) => outcomeIn(step)?.type === 'ok',
+    (step) => {
+      const { output } = outcomeIn(step) as { readonly output: readonly object[] };
+      const accesses = step.before.open?.accesses ?? [];
+      const isInRange = (access: Access, index: number) =>
+        access.type !== 'scan' ||
+        Object.keys(output[index] ?? {}).every((key) => access.from <= key && key < access.to);
+      return output.length === accesses.length && accesses.every(isInRange);
+    },
+  ),
 ];

@@ -1,6 +1,9 @@
-/** What the soaks of the transactional stores share: an endless load on three keys, and the bounds that follow from the client. */
+/** What the soaks of the transactional stores share: an endless load on three keys, the bounds, and a fault that makes late copies common. */
 import type { SoakClientView } from 'lockstep/model';
+import { crash, type Event, restart, type SoakView } from 'lockstep/model';
 import type { Operation } from '../../../impl/lib/transactions/client.ts';
+import { storeName } from '../../../impl/lib/transactions/message.ts';
+import { retryTicks } from '../idle-timeout.ts';
 import { rangesOf, reader, similarSessions } from './names.ts';
 import { readingOperations, writingOperations } from './shapes.ts';
 
@@ -25,27 +28,37 @@ export const finalReads = (): readonly Operation[] => readingOperations(keys, ra
 const growth = ({ kind }: Setting) =>
   kind === 'list-append' ? { waived: 'every append adds data' } : { factor: 1.5, slackBytes: 500 };
 
-// An attempt has up to five round trips. Of the attempts that conflict, one succeeds.
-const messagesPerOperation = 10 * clients.length;
-
-/** A message has an envelope and at most three short values. */
-const bytesPerOperation = ({ kind }: Setting) =>
-  kind === 'list-append'
-    ? { waived: 'a read returns a list that grows' }
-    : 200 * messagesPerOperation;
-
 export const bounds = {
   starvationTicks: { waived: 'a transaction may lose any number of conflicts in a row' },
   errorRate: { waived: 'conflicts abort transactions' },
   errorRateWithFault: { waived: 'conflicts abort transactions' },
-  messagesPerOperation,
-  messagesPerOperationWithFault: messagesPerOperation,
-  bytesPerOperation,
-  bytesPerOperationWithFault: bytesPerOperation,
-  // Each client has one open request, and a round trip takes at least one tick.
-  messagesPerTickInOutage: 2 * clients.length,
   messagesPerTickAtRest: 0,
   openCallsAtRest: 0,
   stateGrowth: growth,
   diskGrowth: growth,
 };
+
+export interface Memory {
+  restartsStore: boolean;
+}
+
+const setRestarts =
+  (restartsStore: boolean) =>
+  (_: string, { memory }: SoakView<unknown, Memory>): readonly Event[] => {
+    memory.restartsStore = restartsStore;
+    return [];
+  };
+
+/** The client repeats every request before the first copy has arrived. The soak's operator must call `restarts`. */
+export const lateCopies = {
+  name: 'late copies while the store restarts',
+  kind: 'slow node',
+  among: clients,
+  delayTicks: retryTicks + 5,
+  begin: setRestarts(true),
+  end: setRestarts(false),
+} as const;
+
+export function restarts({ memory, now }: SoakView<unknown, Memory>): readonly Event[] {
+  return memory.restartsStore && now % 25 < 5 ? [crash(storeName), restart(storeName)] : [];
+}

@@ -1,7 +1,6 @@
 /** A stage for scenarios of isolation: a world to make moves in (models/snapshot-isolation/moves.ts), and the trace of a run. */
 import type { Move } from '../../../harness/conformance/scenario.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
-import type { Store } from '../../../impl/snapshot-isolation/store.ts';
 import { mapping } from '../../../models/snapshot-isolation/mapping.ts';
 import { model } from '../../../models/snapshot-isolation/model.ts';
 import { PlainStage } from '../../stage.ts';
@@ -15,9 +14,5 @@ export class Stage extends PlainStage {
   play(...moves: readonly Move[]): this {
     for (const move of moves) for (const event of move(this.world)) this.take(event);
     return this;
-  }
-
-  store(): Store {
-    return this.world.nodes.get('store')?.state as Store;
   }
 }

@@ -40,7 +40,7 @@ const famous: readonly (readonly [what: string, name: string, calls: readonly [M
 function judged(kind: Isolation, [one, other]: readonly [Move, Move]) {
   const stage = new Stage(kind).play(one, other, ...turns('a', 2), ...turns('b', 2));
   const { world, steps } = stage.play(...turns('a', 1), ...turns('b', 1)).settle();
-  return isolation().judge({ world, steps });
+  return isolation('strict-serializable').judge({ world, steps });
 }
 
 describe.each(famous)('%s', (_, name, calls) => {
@@ -62,7 +62,7 @@ describe('generated histories without kept locks', () => {
     const spec = await loadSpecFile(rootModule(path), path);
     const { settings: _settings, ...fixed } = model.replay;
     const scope = { ...fixed, config, protocol: replayedWith('read committed') };
-    const { scenarios: _, ...others } = model;
+    const { scenarios: _, checks: _checks, ...others } = model;
     const looser = {
       ...others,
       replay: scope,

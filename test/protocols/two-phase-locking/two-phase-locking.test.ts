@@ -1,7 +1,16 @@
-/** Keys and the names of sessions are untrusted input. */
+/** Keys and the names of sessions are untrusted input, and a client makes a limited number of attempts. */
+
 import { expect, test } from 'vitest';
 import { twoPhaseLocking } from '../../../impl/two-phase-locking/two-phase-locking.ts';
-import { append, call, read, scan, turns, write } from '../../../models/lib/transactions/moves.ts';
+import {
+  append,
+  call,
+  read,
+  scan,
+  timer,
+  turns,
+  write,
+} from '../../../models/lib/transactions/moves.ts';
 import { Stage } from './stage.ts';
 
 const oddNames = ['constructor', '__proto__', 'valueOf', 'a b', '', '10', '€', '\0', 'a\0'];
@@ -27,4 +36,18 @@ test('the lock on a key is not one on its neighbours', () => {
 
 test.each(['a1', 'store'])('%s is no name for a session', (name) => {
   expect(() => twoPhaseLocking({ clients: [name], attemptsMax: 1 })).toThrow(RangeError);
+});
+
+test('an append to a string extends the list of its characters', () => {
+  const stage = new Stage().play(call('a', write('x', 'ab'), append('x', 'cd'), read('x')));
+  expect(stage.settle().outcomes()).toEqual(['a [null,null,["a","b","cd"]]']);
+});
+
+test.each([
+  [['a1'], 'a [null]'],
+  [['a1', 'a2'], 'a fail'],
+])('with two attempts, the timeout of %j gives %s', (txs, outcome) => {
+  const timeouts = txs.flatMap((tx) => [...turns('a', 1), timer(`expire ${tx}`), ...turns('a', 1)]);
+  const stage = new Stage().play(call('a', write('x', 'v')), ...timeouts);
+  expect(stage.settle().outcomes()).toEqual([outcome]);
 });

@@ -26,7 +26,7 @@ const text = fc.oneof(
   fc.constantFrom('\ud83d', '\ude00\ud83d', '__proto__', 'x'.repeat(20)),
 );
 const value = fc.option(text);
-const lsn = fc.nat(1 << 20);
+const lsn = fc.oneof(fc.nat(1 << 20), fc.constant(2 ** 41));
 
 describe('CRC-32C', () => {
   test('has the values of RFC 3720, appendix B.4, and of the nine digits', () => {
@@ -67,7 +67,7 @@ describe('decoding inverts encoding', () => {
     expect(decodeImage(encodeImage(image, 64), 64)).toEqual(image);
   });
   const control: fc.Arbitrary<Control> = fc.record({
-    start: fc.integer({ min: 1, max: 999 }),
+    start: lsn.map((number) => number + 1),
     ended: fc.array(fc.tuple(fc.string(), fc.nat(99))).map(sortedMap),
   });
   test.prop([control, fc.nat(9)], { seed: 1 })(

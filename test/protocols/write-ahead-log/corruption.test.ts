@@ -1,35 +1,30 @@
 /** Flips one durable bit at a time, for every bit of every file. */
+
 import { describe, expect, test } from 'vitest';
 import type { Move } from '../../../harness/conformance/scenario.ts';
 import { type Disk, filesOf, flipBit } from '../../../harness/simulation/disk.ts';
 import { restart as recover } from '../../../impl/write-ahead-log/recovery.ts';
 import type { Store } from '../../../impl/write-ahead-log/store.ts';
 import {
-  boot,
+  committing,
   crash,
-  deliver,
-  format,
-  put,
+  ready,
   sync,
   synced,
   timer,
-  write,
 } from '../../../models/write-ahead-log/moves.ts';
 import { optionsOf, sectorBytes } from '../../../models/write-ahead-log/scopes.ts';
 import { cases } from '../../effort.ts';
 import { Stage } from './stage.ts';
 
 const committed = (client: string, ...pages: readonly string[]): readonly Move[] => [
-  write(client, Object.fromEntries(pages.map((page) => [page, `${client}1`]))),
-  ...pages.flatMap(() => put(client)),
-  deliver('Commit', client, 'store'),
+  ...committing(client, ...pages),
   ...sync,
-  deliver('Reply', 'store', client),
 ];
 
 /** Frames 1 to 3 are of a, 4 and 5 of b; each in a sync of its own. */
 const logged = () =>
-  new Stage().play(...format, ...boot, ...committed('a', 'p', 'q'), ...committed('b', 'r'));
+  new Stage().play(...ready, ...committed('a', 'p', 'q'), ...committed('b', 'r'));
 /** The pages are on the disk as well. */
 const flushed = () =>
   logged().play(...['p', 'q', 'r'].flatMap((page) => [timer(`flush ${page}`), synced('page')]));

@@ -1,38 +1,43 @@
 /** Files that are missing or short: refused where no crash leaves them so, and accepted wherever one does. */
+
 import { describe, expect, test } from 'vitest';
+import type { Bytes, FileName, World } from '../../../harness/model-api.ts';
 import { crashDisk, type Disk, filesOf, unsynced } from '../../../harness/simulation/disk.ts';
-import { restart } from '../../../impl/write-ahead-log/recovery.ts';
+import { encodeControl } from '../../../impl/write-ahead-log/record.ts';
+import { type Files, restart } from '../../../impl/write-ahead-log/recovery.ts';
 import { storeOptions } from '../../../impl/write-ahead-log/write-ahead-log.ts';
-import { damaged, damages } from '../../../models/write-ahead-log/damage-scenarios.ts';
-import {
-  boot,
-  deliver,
-  format,
-  put,
-  sync,
-  synced,
-  timer,
-  write,
-} from '../../../models/write-ahead-log/moves.ts';
+import { committing, cut, flushed, ready, sync } from '../../../models/write-ahead-log/moves.ts';
 import { optionsOf, replayedWal } from '../../../models/write-ahead-log/scopes.ts';
 import { Stage } from './stage.ts';
 
-const logged = [
-  ...format,
-  ...boot,
-  write('a', { r: 'a1' }),
-  ...put('a'),
-  deliver('Commit', 'a', 'store'),
-  ...sync,
+const logged = [...ready, ...committing('a', 'r'), ...sync];
+const truncated = [...logged, ...flushed('r'), ...cut];
+
+/** A file, the length to which it is cut or undefined if it is removed, and the reason for which the store must refuse it. */
+const damages: readonly (readonly [FileName, number | undefined, RegExp])[] = [
+  ['control', undefined, /^the control file is missing, although log.1 has content$/],
+  ['control', 3, /^the control file is corrupt$/],
+  ['log.1', undefined, /^log.1 is missing$/],
+  ['log.2', undefined, /^log.2 is missing$/],
+  ['pages', undefined, /^pages is missing$/],
+  ['log.1', 64, /^log.1 is too short: it has 64 of \d+ bytes$/],
+  ['log.2', 0, /^log.2 is too short/],
 ];
-const cut = [
-  ...logged,
-  timer('flush r'),
-  synced('page'),
-  timer('checkpoint'),
-  synced('control file'),
-  synced('control name'),
-];
+
+/** The store's files, with one of them cut to this length, or removed. */
+function damaged({ nodes }: World, file: FileName, length: number | undefined): Files {
+  const files = new Map(filesOf(nodes.get('store')?.disk as Disk));
+  if (length === undefined) files.delete(file);
+  else files.set(file, (files.get(file) as Bytes).slice(0, length));
+  return files;
+}
+
+/** A control file for a log that starts here, and empty files of these names. */
+const emptyFiles = (start: number, ...names: readonly FileName[]): Files =>
+  new Map([
+    ['control', encodeControl({ start, ended: new Map() })],
+    ...names.map((name): [FileName, Bytes] => [name, '']),
+  ]);
 
 const diskOf = (stage: Stage): Disk => stage.world.nodes.get('store')?.disk as Disk;
 
@@ -43,7 +48,7 @@ function refusalOf(stage: Stage, files: ReadonlyMap<string, string>): string | u
 
 describe.each([
   ['with a commit in its log', logged],
-  ['whose log was truncated', cut],
+  ['whose log was truncated', truncated],
 ])('a store %s', (_, moves) => {
   test.each(damages)('refuses %s with the length %s', (file, length, cause) => {
     const stage = new Stage().play(...moves);
@@ -52,14 +57,14 @@ describe.each([
 });
 
 test('a store refuses a file of pages that ends before a page which the log no longer has', () => {
-  const stage = new Stage().play(...cut);
+  const stage = new Stage().play(...truncated);
   const files = new Map(filesOf(diskOf(stage))).set('pages', '');
   expect(refusalOf(stage, files)).toBe('pages is too short: it has 0 of 192 bytes');
 });
 
 test('a crash at any step from the first start on is accepted, whichever run of writes it keeps', () => {
   const stage = new Stage();
-  for (const move of cut) {
+  for (const move of truncated) {
     const disk = diskOf(stage);
     const all = [...unsynced(disk).keys()];
     for (const from of all) {
@@ -78,4 +83,12 @@ test('a store refuses a log with a page that its options no longer have', () => 
   expect(restart(options, filesOf(diskOf(stage))).effects).toEqual([
     { kind: 'halt', reason: 'the log has page r, which is not in `pages`' },
   ]);
+});
+
+test.each([
+  [emptyFiles(1, 'log.1', 'log.2', 'pages'), undefined],
+  [emptyFiles(1, 'log.1', 'pages'), 'log.2 is missing'],
+  [emptyFiles(2, 'log.1', 'log.2', 'pages'), 'log.1 is too short: it has 0 of 384 bytes'],
+])('empty segments are accepted only if the log was never used: %#', (files, refusal) => {
+  expect(refusalOf(new Stage(), files)).toBe(refusal);
 });

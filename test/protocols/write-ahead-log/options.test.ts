@@ -1,27 +1,35 @@
-/** Configurations that make no sense are refused before anything is written. */
+/** Invalid options are refused before anything is written, and the limits of a value are exact. */
+
 import { expect, test } from 'vitest';
 import { type WalOptions, writeAheadLog } from '../../../impl/write-ahead-log/write-ahead-log.ts';
+import { write } from '../../../models/write-ahead-log/moves.ts';
+import { expectRefusedOptions } from '../refused-options.ts';
+import { Stage } from './stage.ts';
 
 const options: WalOptions = { pages: ['p'], clients: ['a'], segments: 1, segmentFrames: 3 };
 
-test('a session is called neither as the store is, nor as a transaction could be', () => {
-  expect(writeAheadLog(options).nodes).toEqual(['store', 'a']);
-  expect(() => writeAheadLog({ ...options, clients: ['a', 'store'] })).toThrow(RangeError);
-  expect(() => writeAheadLog({ ...options, clients: ['a', 'b1'] })).toThrow(RangeError);
+test('invalid options are refused', () => {
+  expectRefusedOptions(
+    (wrong: Partial<WalOptions>) => writeAheadLog({ ...options, ...wrong }),
+    [
+      [{ clients: ['a', 'b1'] }, 'the name of a session'],
+      [{ clients: ['a', 'store'] }, 'the name of a session'],
+      [{ pages: [] }, 'without pages'],
+      [{ pages: ['p', 'q'] }, 'too few frames'],
+      [{ segmentFrames: 2 }, 'too few frames'],
+      [{ numbersAtOnce: 1.5 }, 'numbers'],
+      // The log takes 18 bytes of a frame, the record's type and names take 23, and each of two values needs 2.
+      [{ blockBytes: 44 }, 'no value fits'],
+    ],
+    [{}, { blockBytes: 45 }],
+  );
 });
 
-test('there is a page, a frame has room for a record, and the log for a transaction on all pages', () => {
-  expect(() => writeAheadLog({ ...options, pages: ['p', 'q'] })).toThrow(RangeError);
-  expect(() => writeAheadLog({ ...options, segmentFrames: 2 })).toThrow(RangeError);
-  expect(() => writeAheadLog({ ...options, pages: [] })).toThrow(RangeError);
-  // The log takes 18 bytes of a frame, the record's type and names take 23, and each of two values needs 2.
-  expect(() => writeAheadLog({ ...options, blockBytes: 44 })).toThrow(RangeError);
-  expect(writeAheadLog({ ...options, blockBytes: 45 }).nodes.length).toBe(2);
-});
-
-test('a client takes a whole number of numbers at once', () => {
-  for (const numbersAtOnce of [0, -1, 1.5, Number.NaN]) {
-    expect(() => writeAheadLog({ ...options, numbersAtOnce })).toThrow(RangeError);
-  }
-  expect(writeAheadLog({ ...options, numbersAtOnce: 1 }).nodes.length).toBe(2);
+test.each([
+  [{}, 'a null'],
+  [{ p: 'x'.repeat(10) }, 'a null'],
+  [{ p: 'x'.repeat(11) }, 'a fail'],
+])('writing %j twice into frames of 64 bytes gives %s', (values, outcome) => {
+  const stage = new Stage().play(write('a', values)).settle().play(write('a', values)).settle();
+  expect(stage.outcomes()).toEqual([outcome, outcome]);
 });

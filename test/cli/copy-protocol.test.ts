@@ -16,7 +16,7 @@ afterEach(() => own.remove());
 test('the name of a copied protocol means the copy, not the bundled one', async () => {
   const { status, stdout } = await own.run('new', 'saga', '--copy');
   expect([status, stdout.trimEnd().split('\n').at(-1)]).toEqual([0, 'npx lockstep verify saga']);
-  own.change('models/saga/model.ts', 'ok(2163,', 'ok(2164,');
+  own.change('models/saga/recorded.ts', '[2163,', '[2164,');
   const checked = await own.run('check', 'saga', '--config', 'MCSaga.cfg');
   expect(checked.status).not.toBe(0);
   expect(checked.stdout).toMatch(/2,?164/);

@@ -172,7 +172,13 @@ const clientProperties = [
 ];
 
 export function checks(options: WalOptions): NodeChecks {
-  const { clients, segments, segmentFrames, idleTicks = defaultIdleTicks } = options;
+  const {
+    clients,
+    segments,
+    segmentFrames,
+    lsnMax = Infinity,
+    idleTicks = defaultIdleTicks,
+  } = options;
   const timeout = idleTimeout<Store>(idleTicks, (store) =>
     inPhase(store, 'active').map((tx) => [tx, updatesOf(store, tx).length]),
   );
@@ -184,7 +190,8 @@ export function checks(options: WalOptions): NodeChecks {
       stepProperty<Store>(
         'every new record leaves room to roll back all open transactions',
         ({ node, before, after }) => node === storeName && lastLsn(after.log) > lastLsn(before.log),
-        ({ after }) => framesNeeded(after) <= segments * segmentFrames,
+        // The exhaustive scopes end at `lsnMax`, and need no room beyond it.
+        ({ after }) => Math.min(framesNeeded(after), lsnMax) <= segments * segmentFrames,
       ),
     ],
     // An embedded transaction has no idle timeout.

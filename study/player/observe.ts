@@ -165,11 +165,7 @@ export interface Counterpart {
   readonly worlds: readonly World[];
 }
 
-function counterpartOf(
-  { model, session }: Bound,
-  faulty: Run,
-  settles = false,
-): Counterpart {
+function counterpartOf({ model, session }: Bound, faulty: Run, settles = false): Counterpart {
   const open = startRun(session, clientChecks(model));
   const worlds = faulty.steps.slice(0, faulty.chosen).map(({ event }) => {
     const isTaken = open.found !== undefined || open.take(event, 'scripted');

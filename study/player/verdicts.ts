@@ -58,7 +58,8 @@ function wordsOf(found: Finding, { lesson }: Play['model']): Words {
     case 'condition': {
       // Some checkers begin with the names and definitions of the guarantee and the anomaly.
       const text = readable(found.words);
-      const why = text?.startsWith(`${found.broken}:`) ? text.split(': ').at(-1) : text;
+      const why =
+        text && found.broken.startsWith(text.replace(/:.*/, '')) ? text.split(': ').at(-1) : text;
       return [`The guarantee “${found.broken}” is broken${why ? `: ${why}` : ''}.`];
     }
     case 'settled': {

@@ -23,6 +23,7 @@ export const recorded = {
     "messagesPerTickInOutage": 2.45,
   },
   mutants: {
+    "a read returns the first answer": 1,
     "a strong read returns at once, and repairs later": 14,
     "a hint counts for a strong write": 40,
     "a strong write does not read first": 1,

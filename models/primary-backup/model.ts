@@ -1,4 +1,5 @@
 /** Primary-backup replication: what is checked, the expected results, and how much must happen to count as evidence. */
+
 import { defineModel, nodeNames, usualFaults, type World } from 'lockstep/model';
 import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
 import { lengthOf } from '../../impl/primary-backup/log.ts';
@@ -7,23 +8,18 @@ import {
   primaryBackup,
 } from '../../impl/primary-backup/primary-backup.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
-import { coordinatorScenarios } from './coordinator-scenarios.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { failureMappings } from './failure-mappings.ts';
 import { lesson } from './lesson.ts';
-import { lossWithinLag } from './loss.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { safeStore } from './object.ts';
-import { optionScenarios } from './option-scenarios.ts';
+import { lossWithinLag, safeStore } from './object.ts';
 import { placementMapping, placementScope, withPlacer } from './placement-mapping.ts';
-import { placementScenarios } from './placement-scenarios.ts';
-import { diskProperties, stepProperties } from './properties.ts';
+import { diskProperties, stepProperties, timed } from './properties.ts';
 import { recorded } from './recorded.ts';
-import { replicaScenarios } from './replica-scenarios.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timed } from './timed.ts';
 import { anything, assign, load, ownNames, settled } from './workload.ts';
 
 const replicas = ['n1', 'n2', 'n3'];
@@ -101,6 +97,14 @@ export const model = defineModel({
       file: 'MCPlacementZonesDebugFourZones.cfg',
       expect: { violation: 'SurvivorCapacityInv', states: 5 },
     },
+    ...brokenConfigs({
+      'MCPlacementZonesBrokenPair.cfg': 'ZoneSpreadInv',
+      'MCPlacementZonesBrokenFull.cfg': 'SurvivorCapacityInv',
+      'MCCheckQuorumBrokenSamePrimary.cfg': 'WritesCompleteProp',
+      'MCLostDiskBrokenAnyDisk.cfg': 'NoAckedLossInv',
+      'MCLostDiskBrokenDeposed.cfg': 'NothingForgottenProp',
+      'MCLostDiskBrokenOldAnswer.cfg': 'NothingForgottenProp',
+    }),
   ],
   mapping,
   mappings: [placementMapping, ...failureMappings],
@@ -171,13 +175,7 @@ export const model = defineModel({
   ],
   object: safeStore,
   condition: lossWithinLag,
-  scenarios: [
-    ...scenarios,
-    ...coordinatorScenarios,
-    ...replicaScenarios,
-    ...placementScenarios,
-    ...optionScenarios,
-  ],
+  scenarios,
   run: {
     // Servers beyond the third are standbys.
     protocol(count?: number) {

@@ -6,9 +6,8 @@ import type { Message } from '../../impl/primary-backup/message.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import type { Mode } from '../../impl/primary-backup/setting.ts';
 import { safeStore } from './object.ts';
-import { stepProperties } from './properties.ts';
+import { beatTicks, retryTicks, stepProperties, timed, timeoutTicks } from './properties.ts';
 import { type Loss, loseDisk, nothingIsForgotten, replaceable } from './replacement.ts';
-import { beatTicks, retryTicks, timed, timeoutTicks } from './timed.ts';
 import { assign } from './workload.ts';
 
 interface Setting {
@@ -37,12 +36,6 @@ const failoverTicks = (setting: Setting): number =>
   shrinkTicks(setting) +
   2 * (beatTicks + snapshotTicks + sizeOf(setting) * retryTicks);
 
-/** Two messages for each server, and as many again for heartbeats and for entries that arrive out of order. */
-const messagesPerOperation = (setting: Setting): number => 4 * sizeOf(setting);
-/** A message has one entry or a few. A snapshot has the keys, the sessions and the retained entries. */
-const [messageBytes, entryBytes] = [200, 100];
-const bytesPerOperation = (setting: Setting): number =>
-  messagesPerOperation(setting) * messageBytes + setting.logMax * entryBytes;
 
 const isSnapshot = (message: Message): boolean => 'store' in message && message.store !== null;
 
@@ -122,14 +115,6 @@ export const soak = defineSoak<Setting>({
       setting.rotates ? failoverTicks(setting) : 2 * beatTicks + setting.replicas * retryTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    bytesPerOperation,
-    // Heartbeats and retries go on during the failover.
-    messagesPerOperationWithFault: (setting) => 2 * messagesPerOperation(setting),
-    bytesPerOperationWithFault: (setting) => 2 * bytesPerOperation(setting),
-    // At most the traffic of the full load, if the remaining servers can serve it.
-    messagesPerTickInOutage: (setting) => (clients.length * messagesPerOperation(setting)) / 10,
-    messagesPerTickAtRest: ({ replicas }) => (2 * replicas) / beatTicks,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -19,7 +19,7 @@ const call = (node: string, operation: Operation): Event => callAny(node, operat
 export const put = (node: string, value: string, key = 'x') =>
   call(node, { type: 'put', key, value });
 export const get = (node: string, key = 'x') => call(node, { type: 'get', key });
-export const cas = (node: string, from: string | null, to: string, key = 'x') =>
+const cas = (node: string, from: string | null, to: string, key = 'x') =>
   call(node, { type: 'cas', key, from, to });
 
 export const assign = (...replicas: readonly string[]): Event =>

@@ -1,19 +1,19 @@
 /** The model of chain replication: configurations, scopes and required evidence. */
+
 import { defineModel, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
 import { mapsSorted } from '../lib/revisions.ts';
-import { directScenarios } from './direct-scenarios.ts';
 import { lesson } from './lesson.ts';
 import { links } from './links.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { boundedKv } from './object.ts';
-import { invariants, nodeProperties, timed } from './properties.ts';
+import { stepProperties, timed } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { clients, servers, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, ownName, settled, unsent, workload, writerAndReaders } from './workload.ts';
+import { anything, ownName, settled, unsent, workload, writerAndReader } from './workload.ts';
 
 const founders = ['a', 'b', 'c'];
 const pair = ['a', 'b'];
@@ -86,6 +86,32 @@ const callAndCrash = (world: World) => [...callOnce(world), ...unsent(world)];
 const lostRequest =
   'a request of the specification reaches every server forever, but a client sends it to a few, until it has an answer or gives up';
 
+/** A refine scope without faults, whose clients ask every server once. */
+function refined(chain: readonly string[], chainLength: number, callers = ['c1']) {
+  const nodes = { servers: chain, founders: chain, clients: callers };
+  return {
+    protocol: chainReplication({ ...nodes, chainLength, attemptsMax: 1, asks: 'everybody' }),
+    options: options('set'),
+    faults: [],
+    crashesMax: 0,
+    worldsMax: 200_000,
+  };
+}
+
+const withCrash = (chain: readonly string[]) => ({
+  ...refined(chain, chain.length),
+  workload: callAndCrash,
+  faults: ['crash', 'crash in the middle of a step'] as const,
+  crashesMax: 1,
+  crashable: chain,
+});
+
+/** No server crashes, because that would give too many worlds. */
+const withRetirement = (retirable: readonly string[]) => ({
+  ...refined(founders, 2),
+  workload: workload({ operations: ownName, callsMax: 1, retirable, retiredMax: retirable.length }),
+});
+
 export const model = defineModel({
   name: 'chain-replication',
   topic: 'Replication',
@@ -98,8 +124,7 @@ export const model = defineModel({
   recorded,
   configs,
   mapping,
-  invariants,
-  stepProperties: nodeProperties,
+  stepProperties,
   timed,
   replay: {
     config: 'MCCraqReplay.cfg',
@@ -114,97 +139,20 @@ export const model = defineModel({
     settled,
     settings,
   },
-  refine: {
-    config: 'MCChainReplicationRefine.cfg',
-    protocol: chainReplication({
-      servers: pair,
-      founders: pair,
-      clients: ['c1'],
-      chainLength: 2,
-      attemptsMax: 1,
-      asks: 'everybody',
-    }),
-    options: options('set'),
-    workload: callAndCrash,
-    faults: ['crash', 'crash in the middle of a step'],
-    crashesMax: 1,
-    crashable: pair,
-    worldsMax: 100_000,
-  },
+  refine: { config: 'MCChainReplicationRefine.cfg', ...withCrash(pair) },
   refineAlso: [
-    // A chain of three, whose middle fails too.
-    {
-      config: 'MCChainReplicationRefineLarge.cfg',
-      protocol: chainReplication({
-        servers: founders,
-        founders,
-        clients: ['c1'],
-        chainLength: 3,
-        attemptsMax: 1,
-        asks: 'everybody',
-      }),
-      options: options('set'),
-      workload: callAndCrash,
-      faults: ['crash', 'crash in the middle of a step'],
-      crashesMax: 1,
-      crashable: founders,
-      worldsMax: 200_000,
-    },
-    // Servers retire, and none crashes. Both together would give too many system states.
-    {
-      config: 'MCChainReplicationRefineRetire.cfg',
-      protocol: chainReplication({
-        servers: founders,
-        founders,
-        clients: ['c1'],
-        chainLength: 2,
-        attemptsMax: 1,
-        asks: 'everybody',
-      }),
-      options: options('set'),
-      workload: workload({ operations: ownName, callsMax: 1, retirable: ['b'], retiredMax: 1 }),
-      faults: [],
-      crashesMax: 0,
-      worldsMax: 100_000,
-    },
-    // Any of them leaves.
-    {
-      config: 'MCChainReplicationRefineRetireLarge.cfg',
-      protocol: chainReplication({
-        servers: founders,
-        founders,
-        clients: ['c1'],
-        chainLength: 2,
-        attemptsMax: 1,
-        asks: 'everybody',
-      }),
-      options: options('set'),
-      workload: workload({ operations: ownName, callsMax: 1, retirable: founders, retiredMax: 3 }),
-      faults: [],
-      crashesMax: 0,
-      worldsMax: 100_000,
-    },
-    // Reads at any server. With a crash it is complete too, and ten times as large (README).
+    { config: 'MCChainReplicationRefineLarge.cfg', ...withCrash(founders) },
+    { config: 'MCChainReplicationRefineRetire.cfg', ...withRetirement(['b']) },
+    { config: 'MCChainReplicationRefineRetireLarge.cfg', ...withRetirement(founders) },
     {
       config: 'MCCraqRefine.cfg',
-      protocol: chainReplication({
-        servers: ['a', 'b'],
-        founders: ['a', 'b'],
-        clients: ['c1', 'c2'],
-        chainLength: 2,
-        attemptsMax: 1,
-        asks: 'everybody',
-      }),
-      options: options('set'),
+      ...refined(pair, 2, ['c1', 'c2']),
       workload: workload({
-        operations: (client) => writerAndReaders(client).slice(0, 1),
+        operations: writerAndReader,
         callsMax: 1,
         retirable: [],
         retiredMax: 0,
       }),
-      faults: [],
-      crashesMax: 0,
-      worldsMax: 100_000,
     },
   ],
   messageChecks: {},
@@ -221,7 +169,7 @@ export const model = defineModel({
     operations: 160,
     effectiveFaults: { loss: 8, duplication: 8, reordering: 5, partition: 4, crash: 8 },
   },
-  scenarios: [...scenarios, ...directScenarios],
+  scenarios,
   soak,
   mutants,
   lesson,

@@ -1,8 +1,10 @@
 /** The settings of generated histories: chains of 1 to 4 servers that grow or not, similar keys, deletions, and both kinds of client. */
-import { defineSettings, nodeNames, similarNames } from 'lockstep/model';
+
+import { defineSettings, nodeInvariant, nodeNames, similarNames } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
+import type { Client } from '../../impl/chain-replication/client.ts';
 import type { Operation } from '../../impl/chain-replication/store.ts';
-import { stepProperties } from './properties.ts';
+import { routing, stepProperties } from './properties.ts';
 import { workload } from './workload.ts';
 
 export const servers: readonly string[] = ['a', 'b', 'c', 'd'];
@@ -40,7 +42,14 @@ export const settings = defineSettings({
         retirable: servers,
         retiredMax: 2,
       }),
-      stepProperties: stepProperties(rules),
+      invariants: [
+        nodeInvariant<Client>(
+          'a client makes at most attemptsMax attempts',
+          (_, node) => clients.includes(node),
+          ({ retries }) => retries < rules.attemptsMax,
+        ),
+      ],
+      stepProperties: [...stepProperties, ...(rules.asks === 'chain' ? routing : [])],
       clock: { share: 0.4 },
       eventsMax: 250,
       constants: {

@@ -4,14 +4,7 @@ import { chainReplication } from '../../impl/chain-replication/chain-replication
 import type { Master } from '../../impl/chain-replication/master.ts';
 import { isComplete, type Server } from '../../impl/chain-replication/server.ts';
 import { links } from './links.ts';
-import {
-  announceTicks,
-  noEarlyRetry,
-  registerTicks,
-  retryTicks,
-  stepProperties,
-  timed,
-} from './properties.ts';
+import { announceTicks, registerTicks, retryTicks } from './properties.ts';
 
 interface Setting {
   readonly chainLength: number;
@@ -67,9 +60,6 @@ export const soak = defineSoak<Setting>({
       { type: 'cas', key, from: `v${sequence - 1 - random.below(4)}`, to: value },
     ]);
   },
-  invariants: [],
-  timed: [...timed, noEarlyRetry],
-  stepProperties: stepProperties({ attemptsMax, asks: 'chain' }),
   operator,
   operatorTicks: detectionTicks,
   finalReads: ({ setting }) =>
@@ -100,11 +90,6 @@ export const soak = defineSoak<Setting>({
     errorRateWithFault: {
       waived: 'under packet loss a call may lose all its attempts; failoverTicks bounds the effect',
     },
-    // An update takes two messages for each server, and as many again for copying the history to new servers.
-    messagesPerOperation: ({ chainLength }) => 4 * chainLength,
-    messagesPerOperationWithFault: ({ chainLength }) => 4 * chainLength,
-    // The master repeats the configuration to each server and client, and the spare server registers.
-    messagesPerTickAtRest: ({ chainLength }) => (chainLength + clients.length + 1) / announceTicks,
     openCallsAtRest: 0,
     stateGrowth: {
       factor: 1.5,

@@ -47,12 +47,12 @@ export function ownName(client: NodeId): readonly Operation[] {
   ];
 }
 
-/** The first client puts its own name, the others read at any server. */
-export function writerAndReaders(client: NodeId): readonly Operation[] {
-  if (client === 'c1') return [{ type: 'put', key: 'x', value: client }];
+/** The first client puts its own name, and the other reads at any server. */
+export function writerAndReader(client: NodeId): readonly Operation[] {
   return [
-    { type: 'read', key: 'x', bound: 0 },
-    { type: 'read', key: 'x', bound: 1 },
+    client === 'c1'
+      ? { type: 'put', key: 'x', value: client }
+      : { type: 'read', key: 'x', bound: 0 },
   ];
 }
 

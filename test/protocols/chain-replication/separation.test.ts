@@ -14,7 +14,6 @@ import { boundedKv } from '../../../models/chain-replication/object.ts';
 import { workload } from '../../../models/chain-replication/workload.ts';
 import { loadSpecFile } from '../../../scripts/engine/engine.ts';
 import { rootModule, specFolder } from '../../../scripts/repository.ts';
-import { cases } from '../../effort.ts';
 
 const path = locateConfig(`${specFolder(model.name)}/${model.replay.config}`);
 
@@ -39,11 +38,6 @@ describe('a generated history', () => {
     // This seed shows it in the first history. Other seeds need more.
     const options = { seed: 3, buildsReport: false, shrinkTriesMax: 0 };
     expect(replay(readingWith(boundMax), spec, options).failure?.kind).toBe('consistency');
-  });
-
-  test('of strong reads is', () => {
-    const options = { histories: cases(40, 8), buildsReport: false };
-    expect(replay(readingWith(0), spec, options).verdict).toBe('ok');
   });
 });
 

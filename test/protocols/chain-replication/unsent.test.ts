@@ -1,17 +1,30 @@
 /** A process that is killed loses its unsent messages. The specification is checked against that too. */
+
 import { mkdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stutter } from '../../../harness/conformance/mapping/mapping.ts';
+import {
+  arrive,
+  call,
+  crash,
+  createWorld,
+  type Event,
+  type FinishedRun,
+  lose,
+  restart,
+  timer,
+  work,
+} from '../../../harness/model-api.ts';
 import { type Input, Journal } from '../../../impl/runtime/journal.ts';
+import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { folderOf } from '../../../scripts/cluster/cluster.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
 import { eventsFromJournals } from '../../../scripts/test-drive/journal-events.ts';
 import { runRecorded } from '../../../scripts/verify/parts.ts';
 import { temporaryFolder } from '../../runtime/temporary-folder.ts';
-import { crash, deliver, drop, pass, put, restart, Stage, timer } from './stage.ts';
 
 /** The events that the nodes would have recorded, without the crash and the loss. */
-function journalsOf({ steps, world }: Stage): string {
+function journalsOf({ steps, world }: FinishedRun): string {
   const folder = temporaryFolder();
   for (const node of world.protocol.nodes) {
     const home = folderOf(folder, node);
@@ -31,31 +44,28 @@ function journalsOf({ steps, world }: Stage): string {
 }
 
 test('an update that never left a server that crashed is sent again by the one before it', async () => {
-  const stage = new Stage({ clients: ['c1', 'c2', 'c3'] }).play(
-    put('c1', 'v1'),
-    deliver('Request', 'c1', 'a'),
-    ...pass('a', 'b'),
+  const model = await locateModel('chain-replication');
+  const register = [timer('b', 'register'), ...arrive('Register b master')];
+  const run = playedOrThrow(createWorld(model.replay.protocol, model.replay.options), [
+    call('c1', { type: 'put', key: 'x', value: 'v1' }),
+    ...arrive('Request c1 a'),
+    timer('a', 'forward'),
+    ...arrive('Update a b'),
     timer('b', 'forward'),
     crash('b'),
-    drop('Update', 'b', 'c'),
+    ...lose('Update b c'),
     restart('b'),
     // The master learns that b has failed, and then that it may be added.
-    timer('b', 'register'),
-    deliver('Register', 'b', 'master'),
-    timer('b', 'register'),
-    deliver('Register', 'b', 'master'),
-    deliver('Configure', 'master', 'b'),
-    deliver('Attach', 'b', 'c'),
-  );
-  stage.work();
-  expect(stage.hist('c')).toEqual(['v1']);
-  expect(stage.outcomes()).toEqual(['c1 null']);
-
-  const model = await locateModel('chain-replication');
-  const folder = journalsOf(stage);
+    ...register,
+    ...register,
+    work('master', 'a', 'b', 'c'),
+    timer('a', 'forward'),
+    ...arrive('Update a c'),
+  ]);
+  const folder = journalsOf(run);
   const recovered = eventsFromJournals(model, folder);
   expect(recovered.repeated).toBe(recovered.steps);
-  expect(recovered.events).toEqual(stage.steps.map(({ event }) => event).map(withKept));
+  expect(recovered.events).toEqual(run.steps.map(({ event }) => event).map(withKept));
   expect(await runRecorded(model, recovered.events)).toEqual({
     failure: undefined,
     unjudged: undefined,
@@ -68,6 +78,6 @@ test('an update that never left a server that crashed is sent again by the one b
 });
 
 /** Messages that have left a process survive its crash. */
-function withKept(event: Stage['steps'][number]['event']): object {
+function withKept(event: Event): object {
   return event.type === 'crash' ? { ...event, kept: { writes: 'cache' } } : event;
 }

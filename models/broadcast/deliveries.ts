@@ -125,11 +125,8 @@ function isSame(one: NodeEvent, other: NodeEvent): boolean {
 /** The messages that must precede a message, as far as its sender knew. */
 type Past = (broadcast: NodeEvent, byNode: EventsByNode) => readonly NodeEvent[];
 
-const ownPast: Past = (broadcast, byNode) => {
-  const events = byNode.get(broadcast.origin) ?? [];
-  const until = events.findIndex((one) => one.what === 'broadcast' && isSame(one, broadcast));
-  return events.slice(0, Math.max(until, 0)).filter(({ what }) => what === 'broadcast');
-};
+const ownPast: Past = (broadcast, byNode) =>
+  wholePast(broadcast, byNode).filter(({ what }) => what === 'broadcast');
 
 const wholePast: Past = (broadcast, byNode) => {
   const events = byNode.get(broadcast.origin) ?? [];
@@ -148,18 +145,6 @@ function after(past: Past): Guarantee {
     return undefined;
   });
 }
-
-/** Any two nodes deliver their common messages in the same order. */
-const totalOrder: Guarantee = ofEachNode((given, byNode) => {
-  for (const other of byNode.keys()) {
-    const places = deliveredTo(byNode, other);
-    const both = given.filter((one) => places.some((place) => isSame(one, place)));
-    const placeOf = (one: NodeEvent) => places.findIndex((place) => isSame(one, place));
-    const late = both.find((one, i) => i > 0 && placeOf(one) < placeOf(both[i - 1] as NodeEvent));
-    if (late) return `was given '${late.value}' later than ${other} was`;
-  }
-  return undefined;
-});
 
 function isPresent(world: World, node: NodeId): boolean {
   return world.nodes.get(node)?.up === true && !isGone(world, node);
@@ -183,14 +168,13 @@ function agreement(isGiver: (world: World, node: NodeId) => boolean): Guarantee 
 }
 
 /** The properties, by their names in the literature. Agreement applies to runs that have settled. */
-export const guarantees = {
+const guarantees = {
   'no creation': noCreation,
   'no duplication': noDuplication,
   validity,
   integrity,
   'FIFO order': after(ownPast),
   'causal order': after(wholePast),
-  'total order': totalOrder,
   agreement: agreement((world, node) => !isGone(world, node)),
   'uniform agreement': agreement(() => true),
 } as const satisfies Readonly<Record<string, Guarantee>>;

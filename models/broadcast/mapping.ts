@@ -106,7 +106,7 @@ function originOf(record: Written<'forgotten' | 'held'>): NodeId {
 }
 
 /** The messages that a node has had, oldest first. */
-export function postsOf(world: World, node: NodeId): readonly AppMessage[] {
+function postsOf(world: World, node: NodeId): readonly AppMessage[] {
   return recordsOf(world, node, 'held').map(({ post }) => post);
 }
 

@@ -1,5 +1,7 @@
 /** The model of broadcast: configurations with TLC's results, mappings, scopes and the required evidence. */
+
 import { defineModel, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { causalBroadcast, settled } from './deliveries.ts';
 import { inbox } from './inbox-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -66,6 +68,14 @@ export const model = defineModel({
       file: 'MCCausalBroadcastDebugTwoOrders.cfg',
       expect: { violation: 'DebugTwoOrders', states: 9 },
     },
+    ...brokenConfigs({
+      'MCCausalBroadcastBrokenOwnFirst.cfg': 'SurvivesInv',
+      'MCCausalBroadcastBrokenOwnEntry.cfg': 'FifoOrderInv',
+      'MCCausalBroadcastBrokenDuplicate.cfg': 'NoDuplicationInv',
+      'MCGossipBrokenCounts.cfg': 'GossipReachesAllProp',
+      'MCGossipBrokenSentOnce.cfg': 'GossipReachesAllProp',
+      'MCInboxBrokenVolatile.cfg': 'AtLeastOnceProp',
+    }),
   ],
   mapping,
   mappings: [

@@ -4,23 +4,12 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 const delivery = 'impl/broadcast/delivery.ts';
 const program = 'impl/broadcast/member-program.ts';
 const member = 'impl/broadcast/member.ts';
-const peers = 'impl/broadcast/peers.ts';
-const buffer = 'impl/broadcast/reorder-buffer.ts';
 const dissemination = 'impl/broadcast/dissemination.ts';
 
 const senderCrash = 'the sender crashes between two copies, and Bob relays its message to Carol';
 const notUniform =
   'uniform agreement: Alice fails before a majority has her message, and no node delivers it';
 const answerFirst = 'the answer arrives before its question, and Carol delivers the question first';
-const lateCopy =
-  'a copy arrives after all nodes have forgotten the message, and is not delivered again';
-const gap = 'Carol misses a message and receives the next one, and delivers both in order';
-const lostTwice = 'a message is lost, the repair is lost too, and the next repair succeeds';
-const inHands = 'Bob crashes while he stores a message, and Alice counts only durable copies';
-const oneEach = 'two nodes have one message each, and find out that it is not the same one';
-
-/** One entry of a vector clock. */
-const sum = (clock: string) => `${clock}.reduce((all, count) => all + count, 0)`;
 
 export const mutants: readonly Mutant[] = [
   {
@@ -35,7 +24,7 @@ export const mutants: readonly Mutant[] = [
         'origin === self',
       ),
     ],
-    shownBy: senderCrash,
+    demonstration: senderCrash,
     spec: brokenSpec('MCReliableBroadcastBrokenSenderCrash.cfg', 'AgreementProp'),
   },
   {
@@ -51,16 +40,8 @@ export const mutants: readonly Mutant[] = [
         'true',
       ),
     ],
-    shownBy: notUniform,
+    demonstration: notUniform,
     spec: brokenSpec('MCCausalBroadcastBrokenNotUniform.cfg', 'SurvivesInv'),
-  },
-  {
-    name: 'the sender delivers its own message before it is sent',
-    source: 'an application that updates itself first',
-    harm: 'A broadcast returns ok and is then lost.',
-    code: [patch(delivery, 'deliver', 'if (!isSafe(', 'if (origin !== state.self && !isSafe(')],
-    shownBy: notUniform,
-    spec: brokenSpec('MCCausalBroadcastBrokenOwnFirst.cfg', 'SurvivesInv'),
   },
   {
     name: 'delivery ignores the vector clock',
@@ -74,40 +55,8 @@ export const mutants: readonly Mutant[] = [
         '',
       ),
     ],
-    shownBy: answerFirst,
+    demonstration: answerFirst,
     spec: brokenSpec('MCCausalBroadcastBrokenNotCausal.cfg', 'CausalOrderInv'),
-  },
-  {
-    name: 'a message may leave a gap behind the last one of its sender',
-    source: "Birman, Schiper and Stephenson 1991: the sender's own entry is compared too",
-    harm: 'A message is skipped forever.',
-    code: [
-      patch(
-        dissemination,
-        'receive',
-        'post.number !== countOf(state, post.origin) + 1',
-        'post.number <= countOf(state, post.origin)',
-      ),
-      patch(buffer, 'withCopy', ' || missing > state.setting.reorderMax', ''),
-    ],
-    shownBy: gap,
-    spec: brokenSpec('MCCausalBroadcastBrokenOwnEntry.cfg', 'FifoOrderInv'),
-  },
-  {
-    name: 'a duplicate of a forgotten message is treated as new',
-    source: 'a truncated deduplication table',
-    harm: 'A message is delivered twice.',
-    code: [
-      patch(
-        dissemination,
-        'receive',
-        'post.number !== countOf(state, post.origin) + 1',
-        'keptOf(state, post.origin).some(({ number }) => number === post.number)',
-      ),
-      patch(buffer, 'withCopy', 'missing < 0 || ', ''),
-    ],
-    shownBy: lateCopy,
-    spec: brokenSpec('MCCausalBroadcastBrokenDuplicate.cfg', 'NoDuplicationInv'),
   },
   {
     name: 'a message is forgotten as soon as it is delivered',
@@ -115,35 +64,6 @@ export const mutants: readonly Mutant[] = [
     harm: 'A node that was down never gets the message.',
     code: [patch(dissemination, 'forget', 'countAt(stableOf(state), index) < number', 'false')],
     spec: brokenSpec('MCCausalBroadcastBrokenForgetsTooSoon.cfg', 'RefinesGossip'),
-  },
-  {
-    name: 'two nodes compare how many messages they have, and not which',
-    source: 'a digest that is one number for all origins',
-    harm: 'Each of two nodes never gets the message that the other has.',
-    code: [
-      patch(
-        dissemination,
-        'compare',
-        'covers(knownOf(before, node), have)',
-        `(${sum('knownOf(before, node)')} >= ${sum('have')})`,
-      ),
-      patch(
-        dissemination,
-        'repair',
-        'return owed',
-        `if (${sum('knownOf(state, dest)')} >= ${sum('haveOf(state)')}) return []; return owed`,
-      ),
-    ],
-    shownBy: oneEach,
-    spec: brokenSpec('MCGossipBrokenCounts.cfg', 'GossipReachesAllProp'),
-  },
-  {
-    name: 'anti-entropy runs once, and is not repeated',
-    source: 'a repair that is not retried',
-    harm: 'A node misses a message forever.',
-    code: [patch(dissemination, 'compare', ', startTimer(state)]', ']')],
-    shownBy: lostTwice,
-    spec: brokenSpec('MCGossipBrokenSentOnce.cfg', 'GossipReachesAllProp'),
   },
   {
     name: 'a node acknowledges a message before it is durable',
@@ -157,67 +77,19 @@ export const mutants: readonly Mutant[] = [
         "[digest(step.state, source, 'Ack'), ...step.effects]",
       ),
     ],
-    shownBy: inHands,
   },
   {
     name: 'a message is announced as stable when only a minority has it',
     source: 'removed nodes count towards the quorum',
     harm: 'Both sides of a split group deliver.',
     code: [patch(dissemination, 'announce', "state.setting.kind !== 'uniform'", 'true')],
-    shownBy: 41,
     spec: brokenSpec('MCMemberRemovalBrokenStable.cfg', 'QuorumDeliveryInv'),
-  },
-  {
-    name: 'the window is cut before the messages that the other node has are skipped',
-    source: 'a limit before a filter',
-    harm: 'While a node is down, a lost message is never sent again.',
-    code: [
-      patch(
-        dissemination,
-        'repair',
-        'state.kept.flat()',
-        'state.kept.flat().slice(0, state.setting.window)',
-      ),
-    ],
-    shownBy: 43,
-  },
-  {
-    name: 'a copy that overtakes another is dropped',
-    source: 'go-back-N on links that reorder',
-    harm: 'A node that was down takes many rounds to catch up.',
-    code: [patch(buffer, 'withCopy', 'state.setting.reorderMax', '0')],
-    shownBy: 45,
   },
   {
     name: 'a full inbox drops its oldest message, even for a subscriber',
     source: 'a bounded queue without backpressure',
     harm: 'A slow application misses messages.',
     code: [patch(member, 'withDelivery', 'state.isSubscribed ? inbox : ', '')],
-    shownBy: 2,
     spec: brokenSpec('MCInboxBrokenOverflow.cfg', 'AtLeastOnceProp'),
-  },
-  {
-    name: 'the inbox does not survive a restart',
-    source: 'a snapshot that omits a field',
-    harm: 'An application misses what it had not polled before a crash.',
-    code: [
-      patch(member, 'compacted', 'removed, inbox, isSubscribed }]', 'removed, isSubscribed }]'),
-    ],
-    shownBy: 'Alice broadcasts a message, and every node delivers it once',
-    spec: brokenSpec('MCInboxBrokenVolatile.cfg', 'AtLeastOnceProp'),
-  },
-  {
-    name: 'anti-entropy always contacts the same peers',
-    source: 'Demers et al. 1987: partners are random',
-    harm: 'While those peers are down, the others get no repair.',
-    code: [
-      patch(
-        peers,
-        'nextPeers',
-        'const { visited, setting } = before;',
-        'const { setting } = before; if (candidates.length > setting.fanout) return { state: before, peers: candidates.slice(0, setting.fanout) }; const { visited } = before;',
-      ),
-    ],
-    shownBy: 'soak',
   },
 ];

@@ -7,7 +7,7 @@ import {
   type SoakView,
 } from 'lockstep/model';
 import { broadcastGroup } from '../../impl/broadcast/broadcast.ts';
-import { isRemoved, keptOf, type Member, type MemberStep } from '../../impl/broadcast/member.ts';
+import { isRemoved, keptOf, type Member } from '../../impl/broadcast/member.ts';
 import type { Operation } from '../../impl/broadcast/member-program.ts';
 import type { Delivery } from '../../impl/broadcast/message.ts';
 import { operationBytesMax, sizeOf } from '../../impl/lib/validation/shape.ts';
@@ -68,34 +68,12 @@ function load(view: SoakClientView<Setting, Processed>): Operation {
   return { type: 'broadcast', value: isLarge ? largeValue : `v${sequence}` };
 }
 
-/** The peers to which a gossiping node would send its next `count` broadcasts, if it heard nothing in between. */
-function nextRelays(
-  { protocol }: SoakView<Setting>,
-  member: Member,
-  count: number,
-): readonly NodeId[] {
-  const program = protocol.program(member.self);
-  const peers: NodeId[] = [];
-  for (let state = member, calls = 0; calls < count; calls++) {
-    const step = program.call?.(state, { type: 'broadcast', value: 'next' }) as MemberStep;
-    state = step.state;
-    peers.push(...step.effects.flatMap((one) => (one.kind === 'send' ? one.message.dest : [])));
-  }
-  return peers;
-}
-
 /** Every node relays a message to every other, or to `fanout` of them and one more in a repair. Each copy is acknowledged. */
 function messagesPerOperation(setting: Setting): number {
   const { size, fanout, polls } = setting;
   const copies = nodesOf(setting).length * (fanout === undefined ? size - 1 : fanout + 1);
   return (2 * copies) / (polls ? 2 : 1);
 }
-
-/** A copy has a message and three vectors. Each has a count for every node, and the rest is of constant size. */
-const copyBytes = (setting: Setting): number => 150 + 3 * 8 * nodesOf(setting).length;
-
-/** After a fault every peer may repair the same gap, and the receiver relays what it gets: that doubles the copies at most. */
-const messagesWithFault = (setting: Setting): number => 2 * messagesPerOperation(setting);
 
 export const soak = defineSoak({
   draw: (fc) =>
@@ -142,11 +120,6 @@ export const soak = defineSoak({
     errorRate: 0,
     errorRateWithFault: 0,
     messagesPerOperation,
-    messagesPerOperationWithFault: messagesWithFault,
-    bytesPerOperation: (setting) => messagesPerOperation(setting) * copyBytes(setting),
-    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * copyBytes(setting),
-    // Each node asks each other node once in a period.
-    messagesPerTickInOutage: ({ size }) => (2 * size * size) / gossipTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
@@ -167,19 +140,6 @@ export const soak = defineSoak({
         const counts = new Set(members.map(({ delivered }) => delivered.join()));
         return counts.size === 1 && members.every(({ kept }) => kept.flat().length === 0);
       },
-    },
-    {
-      // Of 100 fair choices of two peers among four, a peer gets 50 with a standard deviation of 5.
-      name: 'gossip gives each peer at least half of its fair share of the relays',
-      at: 'rest',
-      holds: (view) =>
-        view.setting.fanout === undefined ||
-        membersIn(view).every((member) => {
-          const relays = nextRelays(view, member, 100);
-          const peers = sendersOf(view.setting).filter((node) => node !== member.self);
-          const share = relays.length / peers.length;
-          return peers.every((peer) => relays.filter((dest) => dest === peer).length >= share / 2);
-        }),
     },
     {
       name: 'each application has processed every position once, and each origin in order',

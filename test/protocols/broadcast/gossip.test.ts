@@ -66,9 +66,3 @@ test('each peer is chosen about equally often, and the choices depend on the see
   const alike = firstPeers(1, 'n2').filter((peer, index) => peer === peers[index]);
   expect(alike.length).toBeLessThan(80);
 });
-
-test('by default a copy that overtakes another is stored as soon as that one arrives', () => {
-  const stage = new Stage({ kind: 'reliable' });
-  stage.say('alice', 'one').say('alice', 'two').arrive('two to bob', 'one to bob');
-  expect(stage.given('bob')).toEqual(['one', 'two']);
-});

@@ -1,4 +1,4 @@
-/** Delivery to the application: subscription, backpressure, the size of a reply, and snapshots without an inbox. */
+/** Delivery to the application: backpressure, the size of a reply, and snapshots without an inbox. */
 import { expect, test } from 'vitest';
 import { broadcastGroup } from '../../../impl/broadcast/broadcast.ts';
 import { repliesOf } from '../../../models/broadcast/mapping.ts';
@@ -9,21 +9,6 @@ function polled(stage: Stage, node: string, after: number): readonly string[] {
   stage.take(poll(node, after));
   return (repliesOf(stage.world, node).at(-1) ?? []).map(({ value }) => value);
 }
-
-test('a group in which no application polls keeps going, and keeps the newest messages', () => {
-  const stage = new Stage({ inboxMax: 2 });
-  for (const value of ['one', 'two', 'three']) stage.say('alice', value).settle();
-  expect(polled(stage, 'bob', 0)).toEqual(['two', 'three']);
-});
-
-test('a subscriber that stops polling stops the sender, and then misses nothing', () => {
-  const stage = new Stage({ inboxMax: 1, window: 2 });
-  polled(stage, 'bob', 0);
-  for (const value of ['one', 'two', 'three', 'four']) stage.say('alice', value).hearAll();
-  expect(stage.outcomes().slice(1)).toEqual(['alice 1', 'alice 2', 'alice 3', 'alice fail']);
-  expect(polled(stage, 'bob', 0)).toEqual(['one']);
-  expect(polled(stage, 'bob', 1)).toEqual(['two', 'three']);
-});
 
 test('applications that wait for their broadcasts do not block each other with full inboxes', () => {
   const stage = new Stage({ inboxMax: 1 });

@@ -46,7 +46,7 @@ export class Stage extends PlainStage {
     }
   }
 
-  /** Delivers all messages in flight. */
+  /** All messages in flight are lost. */
   lose(): this {
     for (const message of this.world.network.inFlight) this.take({ type: 'drop', message });
     return this;

@@ -45,7 +45,7 @@ export const mapping = spec.mapping({
   actions: { call: named, deliver: named, timer: named, crash: stutter, restart: stutter },
 });
 
-export function serversOf({ protocol: { nodes, clients } }: World): readonly NodeId[] {
+function serversOf({ protocol: { nodes, clients } }: World): readonly NodeId[] {
   return nodes.filter((node) => !clients.includes(node));
 }
 

@@ -1,4 +1,5 @@
 /** The model of Multi-Paxos: configurations, scopes and required evidence. */
+
 import {
   defineModel,
   kv,
@@ -8,6 +9,7 @@ import {
   usualFaults,
 } from 'lockstep/model';
 import { type MultiPaxosOptions, multiPaxos } from '../../impl/multi-paxos/multi-paxos.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -55,6 +57,9 @@ export const model = defineModel({
     'MCMultiPaxosLarge.cfg',
     { file: 'MCMultiPaxosBrokenNoLeader.cfg', expect: { violation: 'EveryCommandLearnedProp' } },
     { file: 'MCMultiPaxosDebugNoop.cfg', expect: { violation: 'DebugNoNoop', states: 11 } },
+    ...brokenConfigs({
+      'MCMultiPaxosBrokenAlone.cfg': 'LearnedInv',
+    }),
   ],
   mapping,
   invariants,

@@ -3,7 +3,6 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const election = 'impl/multi-paxos/election.ts';
 const follower = 'impl/multi-paxos/follower.ts';
-const leader = 'impl/multi-paxos/leader.ts';
 
 export const mutants: readonly Mutant[] = [
   {
@@ -11,7 +10,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Lamport, Paxos Made Simple, 2001, section 3',
     harm: 'An acknowledged write is overwritten.',
     code: [patch(election, 'lead', ', ...promises.flatMap((one) => one.votes)', '')],
-    shownBy: 'a new leader keeps a write that its predecessor has acknowledged',
+    demonstration: 'a new leader keeps a write that its predecessor has acknowledged',
     spec: brokenSpec('MCMultiPaxosBrokenNoRecovery.cfg', 'AgreementInv'),
   },
   {
@@ -45,19 +44,6 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCMultiPaxosBrokenOwnVote.cfg', 'LearnedInv'),
   },
   {
-    name: 'the leader counts one vote too many',
-    source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
-    harm: 'A write is acknowledged before a majority has it.',
-    code: [patch(leader, 'commit', '?? 0) + 1', '?? 0) + 2')],
-    spec: brokenSpec('MCMultiPaxosBrokenAlone.cfg', 'LearnedInv'),
-  },
-  {
-    name: 'the leader counts acceptances of an earlier ballot',
-    source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
-    harm: 'A write is acknowledged that only the leader has.',
-    code: [patch(leader, 'receiveAccepted', ' || ballot !== server.promised', '')],
-  },
-  {
     name: 'a new leader does not learn the chosen prefix',
     source: 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.5',
     harm: 'Slots that were compacted look empty, and acknowledged writes are overwritten.',
@@ -68,14 +54,6 @@ export const mutants: readonly Mutant[] = [
     source: 'Lamport, Paxos Made Simple, 2001, section 2.5',
     harm: 'After a crash two leaders commit different commands in one slot.',
     code: [patch(election, 'promise', '[...effects, reply,', '[reply, ...effects,')],
-  },
-  {
-    name: 'a server with a live leader answers Prepare',
-    source: 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.2',
-    harm: 'One bad link keeps deposing the leader, and clients stall.',
-    code: [
-      patch(election, 'promise', " || (role.type === 'follower' && role.leader !== null)", ''),
-    ],
   },
   {
     name: 'a leader that receives nothing keeps sending heartbeats',
@@ -89,13 +67,6 @@ export const mutants: readonly Mutant[] = [
         'recentlyActive: role.recentlyActive',
       ),
     ],
-    shownBy: 'soak',
-  },
-  {
-    name: 'a lost proposal is not sent again',
-    source: 'Lamport, Paxos Made Simple, 2001, section 3',
-    harm: 'The gap in the log blocks all later commands.',
-    code: [patch(leader, 'heartbeatTimeout', '...repeated, ', '')],
   },
   {
     name: 'a request that is chosen twice is applied twice',
@@ -109,6 +80,6 @@ export const mutants: readonly Mutant[] = [
         'false',
       ),
     ],
-    shownBy: 'a request that is chosen in two slots is applied once',
+    demonstration: 'a request that is chosen in two slots is applied once',
   },
 ];

@@ -6,4 +6,12 @@ export const recorded = {
     "MCMultiPaxosLiveness.cfg": [477, 834, 19],
     "MCMultiPaxosLarge.cfg": [29811, 150950, 29],
   },
+  costs: {
+    "messagesPerOperation": 12.2,
+    "messagesPerOperationWithFault": 12,
+    "bytesPerOperation": 921,
+    "bytesPerOperationWithFault": 932,
+    "messagesPerTickInOutage": 0.3,
+    "messagesPerTickAtRest": 1.6,
+  },
 };

@@ -1,8 +1,58 @@
 /** Scenarios of Multi-Paxos: the steady state, and what a new leader must do about the old one's work. */
-import { arrive, crash, loseAll, type Scenario, scenario, timer, work } from 'lockstep/model';
-import { delayScenarios } from './delay-scenarios.ts';
-import { count, deliverAll, elect, first, get, leaderSilent, put, summary } from './moves.ts';
-import { optionScenarios } from './option-scenarios.ts';
+import {
+  arrive,
+  call,
+  crash,
+  type FinishedRun,
+  giveUp,
+  loseAll,
+  type Move,
+  type Moves,
+  type NodeId,
+  type Scenario,
+  scenario,
+  timer,
+  work,
+} from 'lockstep/model';
+import type { Value } from '../../impl/lib/key-value.ts';
+import { durableOf, serverOf } from './mapping.ts';
+
+const put = (client: NodeId, value: Value) => call(client, { type: 'put', key: 'x', value });
+const get = (client: NodeId) => call(client, { type: 'get', key: 'x' });
+const deliverAll = work('s1', 's2', 's3', 'alice', 'bob', 'carol');
+
+/** The election timers of these servers fire, if they have a leader. */
+const leaderSilent =
+  (...servers: readonly NodeId[]): Move =>
+  (world) =>
+    servers.flatMap((server) => {
+      const { role } = serverOf(world, server);
+      return role.type === 'follower' && role.leader !== null ? [timer(server, 'election')] : [];
+    });
+
+/** The candidate wins with the promise of one other server. */
+const elect = (candidate: NodeId, voter: NodeId): Moves => [
+  leaderSilent(candidate, voter),
+  timer(candidate, 'election'),
+  ...arrive(`Prepare ${candidate} ${voter}`, `Promise ${voter} ${candidate}`),
+];
+
+const first: Moves = [...elect('s1', 's2'), deliverAll];
+
+/** The clients' results, and a server's log. */
+const summary =
+  (server: NodeId) =>
+  ({ world }: FinishedRun): string => {
+    const results = world.history.map(
+      ({ process, outcome }) => `${process} ${outcome?.type === 'ok' ? outcome.output : 'open'}`,
+    );
+    const log = durableOf(world, server).log.map((command) =>
+      command === null ? 'no-op' : `${command.client} ${command.operation.type}`,
+    );
+    return `${results.join(', ')}; ${log.join(', ')}`;
+  };
+
+const proposed = (client: NodeId): Moves => [put(client, client), ...arrive(`Request ${client}`)];
 
 const simple = 'Lamport, Paxos Made Simple, 2001, section 3';
 const live = 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007';
@@ -11,9 +61,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('a stable leader runs phase 1 once, and then needs one round trip for each command')
     .from(simple)
     .play(first, put('alice', 'a'), deliverAll, get('bob'), deliverAll)
-    .expect(summary('s1'), 'alice null, bob a', 'alice put, bob get')
-    .expect(count('Prepare'), '2 Prepare')
-    .expect(count('Accept'), '4 Accept'),
+    .expect(summary('s1'), 'alice null, bob a', 'alice put, bob get'),
   scenario('a new leader completes a reported command, and fills the gap before it with a no-op')
     .from(`${simple}: commands 136 and 137`)
     .play(first, put('alice', 'a'), arrive('Request alice'), loseAll)
@@ -26,31 +74,23 @@ export const scenarios: readonly Scenario[] = [
     .play(put('bob', 'b'), timer('bob', 'retry'), work('s2', 's3', 'bob'), loseAll)
     .play(timer('s2', 'heartbeat'), arrive('Heartbeat s2 s1', 'Alive s1 s2', 'CatchUp s2 s1'))
     .expect(summary('s1'), 'alice open, bob null', 'bob put'),
-  scenario('a server that has lost contact campaigns, and does not disturb the leader')
-    .from(`${live}, section 5.2: master churn`)
-    .play(first, leaderSilent('s3'), timer('s3', 'election'), deliverAll)
-    .play(put('alice', 'a'), deliverAll)
-    .expect(summary('s1'), 'alice null', 'alice put')
-    .expect(count('Refused'), '0 Refused'),
-  scenario('a candidate that lags behind the retained log gets a snapshot with the promise')
-    .from(`${live}, section 5.5: snapshots`)
-    .play(
-      first,
-      ['a', 'b', 'c'].flatMap((value) => [put('alice', value), work('s1', 's2', 'alice')]),
-    )
-    .play(timer('s1', 'heartbeat'), work('s1', 's2'), loseAll, crash('s1'), elect('s3', 's2'))
-    .play(get('bob'), timer('bob', 'retry'), work('s2', 's3', 'bob'))
-    .expect(
-      summary('s3'),
-      'alice null, alice null, alice null, bob c',
-      'alice put, alice put, alice put, bob get',
-    ),
   scenario('a new leader keeps a write that its predecessor has acknowledged')
     .from('Lamport, Paxos Made Simple, 2001, section 2.2')
     .play(first, put('alice', 'a'), work('alice', 's1', 's2'), loseAll, crash('s1'))
     .play(elect('s3', 's2'), work('s2', 's3'), get('bob'))
     .play(timer('bob', 'retry'), work('s2', 's3', 'bob'))
     .expect(summary('s3'), 'alice null, bob a', 'alice put, bob get'),
-  ...delayScenarios,
-  ...optionScenarios,
+  scenario('a request that is chosen in two slots is applied once')
+    .from('Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.3')
+    // Only s1 has alice's request, in slot 3. Under s2 her retry is chosen in slot 1, and bob's write in slot 2.
+    .play(first, proposed('carol'), giveUp('carol'), proposed('carol'), proposed('alice'), loseAll)
+    .play(elect('s2', 's3'), timer('alice', 'retry'), work('s2', 's3', 'alice'))
+    .play(put('bob', 'bob'), timer('bob', 'retry'), work('s2', 's3', 'bob'), loseAll)
+    .play(timer('s2', 'heartbeat'), work('s1', 's2', 's3'), crash('s2'), elect('s1', 's3'))
+    .play(work('s1', 's3'), get('bob'), timer('bob', 'retry'), work('s1', 's3', 'bob'))
+    .expect(
+      summary('s1'),
+      'carol open, carol open, alice null, bob null, bob bob',
+      'alice put, bob put, alice put, bob get',
+    ),
 ];

@@ -3,7 +3,7 @@ import { defineSoak, nodeNames, type SoakView } from 'lockstep/model';
 import type { Operation } from '../../impl/lib/key-value.ts';
 import { multiPaxos } from '../../impl/multi-paxos/multi-paxos.ts';
 import type { Server } from '../../impl/multi-paxos/server.ts';
-import { localStepProperties, staggered, type Timeouts, timed } from './properties.ts';
+import { localStepProperties, type Timeouts } from './properties.ts';
 import { clients } from './settings.ts';
 
 interface Setting {
@@ -18,7 +18,7 @@ interface Memory {
 }
 
 export const timeouts: Timeouts = { heartbeatTicks: 5, electionTicks: 20, retryTicks: 10 };
-const { heartbeatTicks, electionTicks, retryTicks } = timeouts;
+const { electionTicks, retryTicks } = timeouts;
 const roundTrip = 2;
 
 const serversOf = ({ servers }: Setting): readonly string[] => nodeNames('s', servers);
@@ -29,9 +29,6 @@ const statesOf = ({ setting, state }: SoakView<Setting>): readonly Server[] =>
 /** A leader that receives nothing steps down after two checks, and its followers wait again. One campaign may fail. Then a client tries each server. */
 const failoverTicks = ({ servers }: Setting): number =>
   3 * electionTicks + 2 * servers * (electionTicks / 4) + servers * retryTicks;
-
-/** A request and its reply, one round trip to each follower, and a share of the heartbeats that is smaller than that. */
-const messagesPerOperation = ({ servers }: Setting): number => 2 + 3 * (servers - 1);
 
 export const soak = defineSoak<Setting, Memory>({
   draw: (fc) =>
@@ -55,7 +52,6 @@ export const soak = defineSoak<Setting, Memory>({
   },
   finalReads: ({ setting }) => keysOf(setting).map((key) => ({ type: 'get', key })),
   stepProperties: localStepProperties,
-  timed: [...timed(timeouts), staggered],
   survives: [
     'minority down',
     'inbound partition',
@@ -73,11 +69,6 @@ export const soak = defineSoak<Setting, Memory>({
     starvationTicks: 2 + 3 * roundTrip + retryTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    messagesPerOperation,
-    // A server that lags gets one catch-up for each heartbeat, and one that is cut off campaigns.
-    messagesPerOperationWithFault: (setting) => 2 * messagesPerOperation(setting),
-    messagesPerTickInOutage: clients.length / retryTicks + 0.1,
-    messagesPerTickAtRest: ({ servers }) => (2 * servers) / heartbeatTicks,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

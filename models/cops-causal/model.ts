@@ -1,6 +1,8 @@
 /** COPS: what is checked, the expected results, and the evidence that a run must give. */
+
 import { defineModel, usualFaults } from 'lockstep/model';
 import { copsCausal } from '../../impl/cops-causal/cops-causal.ts';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { causal } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -42,6 +44,10 @@ export const model = defineModel({
     'MCCopsLiveness.cfg',
     'MCCopsGt.cfg',
     { file: 'MCCopsDebugSequential.cfg', expect: { violation: 'DebugSequential', states: 9 } },
+    ...brokenConfigs({
+      'MCCopsBrokenAnyVersion.cfg': 'CausalVisibleInv',
+      'MCCopsGtBrokenNoHorizon.cfg': 'ConsistentCutInv',
+    }),
   ],
   mapping,
   invariants,

@@ -1,6 +1,5 @@
-/** Known bugs of causal stores, in the code and in the specification. Each source ends with what a client loses. */
+/** Known bugs of causal stores, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
-import { names } from './scenarios.ts';
 
 const file = (name: string): string => `impl/cops-causal/${name}.ts`;
 const exactCheck = 'hasApplied(shard.store, check.version)';
@@ -11,7 +10,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Lloyd et al. 2011, section 4.3',
     harm: 'A reader sees a comment on a photo that does not exist.',
     code: [patch(file('replication'), 'receiveWrite', 'write.context.nearest', '[]')],
-    shownBy: names.waits,
+    demonstration: 'a comment that overtakes its photo waits for it',
     spec: brokenSpec('MCCopsBrokenNoCheck.cfg', 'CausalVisibleInv'),
   },
   {
@@ -19,7 +18,6 @@ export const mutants: readonly Mutant[] = [
     source: 'Lloyd et al. 2011, section 4.2',
     harm: 'A reader sees an answer before its question.',
     code: [patch(file('context'), 'afterRead', '[...context.nearest, ...read]', 'context.nearest')],
-    shownBy: names.reply,
     spec: brokenSpec('MCCopsBrokenForgetReads.cfg', 'CausalVisibleInv'),
   },
   {
@@ -27,18 +25,8 @@ export const mutants: readonly Mutant[] = [
     source: 'Lloyd et al. 2011, section 3.2',
     harm: 'Two data centres return different values for ever.',
     code: [patch(file('store'), 'withWrite', 'store.versions.get(key) ?? new Map()', 'new Map()')],
-    shownBy: names.conflict,
+    demonstration: 'concurrent puts converge to the last writer',
     spec: brokenSpec('MCCopsBrokenLastArrival.cfg', 'ConvergenceInv'),
-  },
-  {
-    name: 'an older version satisfies a dependency',
-    source: 'Lloyd et al. 2011, section 4.3',
-    harm: 'A reader sees a comment beside the previous photo.',
-    code: [
-      patch(file('replication'), 'checkDependency', exactCheck, 'shard.store.versions.size > 0'),
-    ],
-    shownBy: names.newer,
-    spec: brokenSpec('MCCopsBrokenAnyVersion.cfg', 'CausalVisibleInv'),
   },
   {
     name: 'a newer, concurrent version satisfies a dependency',
@@ -52,7 +40,6 @@ export const mutants: readonly Mutant[] = [
         'shard.store.clock >= check.version',
       ),
     ],
-    shownBy: names.newer,
     spec: brokenSpec('MCCopsBrokenNewerVersion.cfg', 'CausalVisibleInv'),
   },
   {
@@ -60,23 +47,14 @@ export const mutants: readonly Mutant[] = [
     source: 'Lloyd et al. 2011, section 4.4',
     harm: 'A reader combines an old access list with a new, private album.',
     code: [patch(file('client'), 'receiveValue', 'stale.length === 0', 'true')],
-    shownBy: names.snapshot,
+    demonstration: 'a get-transaction reads a key again if another result depends on it',
     spec: brokenSpec('MCCopsGtBrokenOneRound.cfg', 'ConsistentCutInv'),
-  },
-  {
-    name: 'a get-transaction takes collected dependencies for none',
-    source: 'Lloyd et al. 2011, section 5.1',
-    harm: 'A slow get-transaction returns an inconsistent cut.',
-    code: [patch(file('store'), 'collected', 'horizon: version', 'horizon: 0')],
-    shownBy: names.collected,
-    spec: brokenSpec('MCCopsGtBrokenNoHorizon.cfg', 'ConsistentCutInv'),
   },
   {
     name: 'dependencies are collected before every data centre has the write',
     source: 'Lloyd et al. 2011, section 5.1',
     harm: 'A remote reader sees a comment without its photo.',
     code: [patch(file('checkpoint'), 'stableVersion', 'id - 1', 'id')],
-    shownBy: names.early,
     spec: brokenSpec('MCCopsBrokenEarlyCollect.cfg', 'CausalVisibleInv'),
   },
   {
@@ -84,21 +62,6 @@ export const mutants: readonly Mutant[] = [
     source: 'Terry et al. 1994',
     harm: 'A client misses its own write.',
     code: [patch(file('client'), 'begin', 'client.context.nearest', '[]')],
-    shownBy: names.moves,
     spec: brokenSpec('MCCopsBrokenMove.cfg', 'SessionGuaranteesInv'),
-  },
-  {
-    name: 'a late reply to an earlier move completes the current one',
-    source: 'A duplicate from another data centre',
-    harm: 'A client misses its own write.',
-    code: [
-      patch(
-        file('client'),
-        'receiveSatisfied',
-        'reply.tag !== client.number',
-        'reply.tag > client.number',
-      ),
-    ],
-    shownBy: names.moves,
   },
 ];

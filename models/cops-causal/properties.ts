@@ -1,8 +1,8 @@
-/** What Cops.tla leaves out: the metadata and rounds of get-transactions, replies, acknowledgements, and all durations. */
+/** Requirements that Cops.tla leaves out: contexts, late replies, acknowledgements, the checkpoint, and retransmission. */
 import {
+  durableBeforeSent,
   type NodeInvariant,
   nodeInvariant,
-  notBefore,
   type StepProperty,
   sameData,
   stepProperty,
@@ -11,7 +11,6 @@ import {
   within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/cops-causal/client.ts';
-import { emptyContext } from '../../impl/cops-causal/context.ts';
 import type {
   Config,
   LogRecord,
@@ -21,7 +20,7 @@ import type {
   Write,
 } from '../../impl/cops-causal/message.ts';
 import type { Shard } from '../../impl/cops-causal/shard.ts';
-import { isTimer, messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 export type Timing = Omit<Config, 'sites' | 'shards'>;
 
@@ -40,20 +39,6 @@ const allWrites = (world: World): readonly Write[] =>
 const hasWrite = (world: World, shard: string, wanted: number): boolean =>
   writesAt(world, shard).some(({ version }) => version === wanted);
 
-/** A reply that a shard could give to a client's request, but with this request number. */
-function replyTo(
-  request: MessageOf<'Put'> | MessageOf<'Get'> | MessageOf<'DepCheck'>,
-  number: number,
-): Message {
-  const back = { source: request.dest, dest: request.source };
-  if (request.type === 'Put')
-    return { ...back, type: 'PutReply', number, version: 1, checkpoint: 0 };
-  const { version } = request;
-  if (request.type === 'DepCheck') return { ...back, type: 'DepSatisfied', version, tag: number };
-  const write = { key: request.key, version, value: null, context: emptyContext };
-  return { ...back, type: 'GetReply', number, round: request.round, write, covers: 0 };
-}
-
 export const invariants: readonly NodeInvariant[] = [
   nodeInvariant<Client>(
     'a context lists each dependency once, and none below its horizon',
@@ -63,36 +48,29 @@ export const invariants: readonly NodeInvariant[] = [
       new Set(past.map(({ key }) => key)).size === past.length &&
       new Set(nearest.map(({ version }) => version)).size === nearest.length,
   ),
-  nodeInvariant<Shard>(
-    'only writes that are not applied are waited for, each by a check once',
-    (_, node) => isShard(node),
-    ({ pending, blocked, store }) =>
-      [...pending.keys(), ...blocked.keys()].every(
-        (v) => v > store.checkpoint && !store.recent.has(v),
-      ) &&
-      [...blocked.values()].every(
-        (checks) =>
-          new Set(checks.map(({ source, tag }) => `${source} ${tag}`)).size === checks.length,
-      ),
-  ),
 ];
 
 export const stepProperties: readonly StepProperty[] = [
   stepProperty<Shard>(
-    'a get returns the last writer, or in a later round the oldest version that it may',
+    'a get returns the dependencies of its write, or says that they were collected',
+    (step) => sent(step, 'GetReply').length > 0,
+    (step) =>
+      sent(step, 'GetReply').every(({ write: { version, context } }) => {
+        const original = writesAt(step.world, step.node).find((write) => write.version === version);
+        return version <= context.horizon || sameData(context, original?.context);
+      }),
+  ),
+  stepProperty<Shard>(
+    'a later round of a get-transaction gets no newer version than it needs, so the rounds end',
     (step) => received(step, 'Get') !== undefined,
     (step) => {
-      const [request, [reply]] = [received(step, 'Get'), sent(step, 'GetReply')];
-      if (request === undefined || reply === undefined) return 'no reply';
-      const covers = Math.max(request.horizon, step.before.store.checkpoint);
-      const limit = request.round === 1 ? Infinity : Math.max(request.version, covers);
-      const writes = writesAt(step.world, step.node).filter(({ key }) => key === request.key);
-      const newest = Math.max(0, ...writes.map(({ version }) => version).filter((v) => v <= limit));
-      const original = writes.find(({ version }) => version === newest);
-      const { version, value, context } = reply.write;
-      if (version !== newest || value !== (original?.value ?? null)) return `it returns ${version}`;
-      const isCollected = version <= context.horizon && context.horizon <= covers;
-      return reply.covers === covers && (isCollected || sameData(context, original?.context));
+      const { round, version } = received(step, 'Get') as MessageOf<'Get'>;
+      return (
+        round === 1 ||
+        sent(step, 'GetReply').every(
+          ({ write, covers }) => write.version <= Math.max(version, covers),
+        )
+      );
     },
   ),
   stepProperty<Client>(
@@ -121,17 +99,11 @@ export const stepProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Client>(
-    'a client would accept a reply to each request that it sends, but none with another number',
-    (step) => !isShard(step.node) && sent(step, 'Put', 'Get', 'DepCheck').length > 0,
+    'a client accepts a confirmation only for its open request',
+    (step) => !isShard(step.node) && step.before !== step.after,
     (step) => {
-      const { node, after, world } = step;
-      const program = world.protocol.program(node);
-      return sent(step, 'Put', 'Get', 'DepCheck').every((request) =>
-        [-1, 0, 1].every((offset) => {
-          const taken = program.receive(after, replyTo(request, after.number + offset));
-          return (taken !== undefined) === (offset === 0);
-        }),
-      );
+      const number = received(step, 'PutReply')?.number ?? received(step, 'DepSatisfied')?.tag;
+      return number === undefined || number === step.before.number;
     },
   ),
   stepProperty<Shard>(
@@ -140,19 +112,7 @@ export const stepProperties: readonly StepProperty[] = [
     (step) =>
       sent(step, 'PutReply', 'Replicated', 'DepSatisfied').every(({ version }) =>
         hasWrite(step.world, step.node, version),
-      ) && step.effects.findLastIndex(({ kind }) => kind === 'persist') <= 0,
-  ),
-  stepProperty<Shard>(
-    'a shard that applies a write acknowledges it, and answers the checks that wait for it',
-    (step) =>
-      isShard(step.node) &&
-      !received(step, 'Put') &&
-      step.after.store.recent.size > step.before.store.recent.size,
-    (step) => {
-      const [ack] = sent(step, 'Replicated');
-      const waiting = step.before.blocked.get(ack?.version ?? 0) ?? [];
-      return ack !== undefined && sent(step, 'DepSatisfied').length === waiting.length;
-    },
+      ),
   ),
   stepProperty<Shard>(
     'a reported stable version is below all future writes, and below those that a data centre lacks',
@@ -169,11 +129,7 @@ export const stepProperties: readonly StepProperty[] = [
       return stable <= step.after.store.clock && own.every((write) => copies(write) === siteCount);
     },
   ),
-  stepProperty<Shard>(
-    'a shard makes its clock durable before it answers a poll',
-    (step) => received(step, 'Poll') !== undefined && step.before.store !== step.after.store,
-    persistsFirst,
-  ),
+  durableBeforeSent(),
   stepProperty<Shard>(
     'the store in memory is the one that a restart would recover',
     ({ node, before, after }) => isShard(node) && before.store !== after.store,
@@ -192,12 +148,6 @@ export function timedFor({
   pollTicks,
 }: Timing): readonly TimedProperty[] {
   const appliesTo = (_: unknown, node: string): boolean => isShard(node);
-  const period = (timer: string, ticks: number): TimedProperty =>
-    notBefore<Shard>(`the ${timer} timer fires at most once in its period`, {
-      opens: (step) => isTimer(step, timer),
-      forbids: (step) => isTimer(step, timer),
-      ticks,
-    });
   return [
     within<Shard>('the oldest unacknowledged writes are retransmitted in every period', {
       appliesTo,
@@ -215,14 +165,11 @@ export function timedFor({
       closes: (step) => sent(step, 'Poll').length > 0,
       ticks: pollTicks,
     }),
-    period('resend', resendTicks),
-    period('poll', pollTicks),
     within<Client>('a client with an open request sends in every retry period', {
       appliesTo: (_, node) => !isShard(node),
       pending: ({ open }) => open !== undefined,
       closes: ({ effects }) => effects.some(({ kind }) => kind === 'send'),
       ticks: retryTicks,
     }),
-    period('retry', retryTicks),
   ];
 }

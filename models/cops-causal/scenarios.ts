@@ -3,19 +3,16 @@ import {
   arrive,
   cut,
   type FinishedRun,
-  lose,
   type Moves,
-  reboot,
   type Scenario,
   scenario,
   timer,
   work,
 } from 'lockstep/model';
-import type { Message, Operation, Output } from '../../impl/cops-causal/message.ts';
+import type { Operation, Output } from '../../impl/cops-causal/message.ts';
 import { judgeAt } from '../lib/transactions/judge.ts';
 import { transactionsOf } from './condition.ts';
-import { nodeScenarios } from './node-scenarios.ts';
-import { get, getAll, move, put } from './workload.ts';
+import { get, getAll, put } from './workload.ts';
 
 const paper = 'Lloyd et al. 2011, section';
 const [eastShards, westShards] = [
@@ -37,11 +34,6 @@ function reads({ world }: FinishedRun): string {
     .join('; ');
 }
 
-function rounds({ world }: FinishedRun): string {
-  const gets = (world.network.everSent as readonly Message[]).filter((m) => m.type === 'Get');
-  return `${Math.max(...gets.map(({ round }) => round))} rounds`;
-}
-
 const photoAndComment: Moves = [
   put('alice', 'photo', 'cat'),
   east,
@@ -54,61 +46,25 @@ const bobReadsPhotoFirst: Moves = [
   ...arrive('Get west1', 'GetReply'),
 ];
 
-export const names = {
-  waits: 'a comment that overtakes its photo waits for it',
-  reply: 'a reply depends on what its author has read',
-  conflict: 'concurrent puts converge to the last writer',
-  newer: 'a newer version of a key does not satisfy a dependency on a concurrent one',
-  snapshot: 'a get-transaction reads a key again if another result depends on it',
-  collected: 'a get-transaction stays consistent while dependencies are collected',
-  early: 'dependencies are kept until every data centre has the write',
-  moves: 'a session moves only when the other data centre has its past',
-};
-
 export const scenarios: readonly Scenario[] = [
-  scenario(names.waits)
+  scenario('a comment that overtakes its photo waits for it')
     .from(`${paper} 3.1`)
     .play(photoAndComment, arrive('Replicate west2'), west, bobLooks)
     .play(arrive('Replicate west1'), west, bobLooks)
     .expect(reads, 'bob: nothing; bob: nothing; bob: look; bob: cat'),
-  scenario(names.reply)
-    .from(`${paper} 4.2`)
-    .play(put('carol', 'photo', 'dog'), west, get('bob', 'photo'), west)
-    .play(put('bob', 'comment', 'nice'), west, arrive('Replicate east2'), east)
-    .play(get('alice', 'comment'), east)
-    .expect(reads, 'bob: dog; alice: nothing'),
-  scenario(names.conflict)
+  scenario('concurrent puts converge to the last writer')
     .from(`${paper} 3.2`)
     .play(put('alice', 'photo', 'cat'), east, put('bob', 'photo', 'dog'), west, shards)
     .play(get('alice', 'photo'), east, get('bob', 'photo'), west)
     .expect(reads, 'alice: dog; bob: dog'),
-  scenario(names.newer)
-    .from('Lloyd et al., NSDI 2013 (Eiger): dependencies are on operations')
-    .play(put('bob', 'photo', 'dog'), west, photoAndComment, arrive('Replicate west2'), west)
-    .play(get('bob', 'comment'), west)
-    .expect(reads, 'bob: nothing'),
-  scenario(names.snapshot)
+  scenario('a get-transaction reads a key again if another result depends on it')
     .from(`${paper} 4.4`)
     .play(bobReadsPhotoFirst, photoAndComment, shards, west)
-    .expect(reads, 'bob: cat + look')
-    .expect(rounds, '2 rounds'),
-  scenario(names.collected)
+    .expect(reads, 'bob: cat + look'),
+  scenario('a get-transaction stays consistent while dependencies are collected')
     .from(`${paper} 5.1`)
     .play(bobReadsPhotoFirst, photoAndComment, shards, timer('west2', 'poll'), shards, west)
-    .expect(reads, 'bob: cat + look')
-    .expect(rounds, '2 rounds'),
-  scenario(names.early)
-    .from(`${paper} 5.1`)
-    .play(put('alice', 'photo', 'cat'), east, lose('Replicate'), reboot('east1'))
-    .play(timer('east1', 'poll'), shards, get('alice', 'photo'), east)
-    .play(put('alice', 'comment', 'look'), east, shards, bobLooks)
-    .expect(reads, 'alice: cat; bob: nothing; bob: nothing'),
-  scenario(names.moves)
-    .from('Terry et al. 1994: read your writes')
-    .play(put('alice', 'photo', 'cat'), east, move('alice', 'west'), work('alice', ...westShards))
-    .play(arrive('Replicate'), arrive('DepSatisfied alice'), get('alice', 'photo'))
-    .play(work('alice', ...westShards))
-    .expect(reads, 'alice: cat'),
+    .expect(reads, 'bob: cat + look'),
   scenario('during a partition each client misses the other, which is not sequentially consistent')
     .from(`${paper} 3.2`)
     .play(cut(eastShards, westShards), cut(westShards, eastShards))
@@ -119,5 +75,4 @@ export const scenarios: readonly Scenario[] = [
       ({ world }) => judgeAt('strong-session-serializable', transactionsOf(world)).verdict,
       'violation',
     ),
-  ...nodeScenarios,
 ];

@@ -23,7 +23,7 @@ export const put = (client: string, key: string, value: string): Event =>
 export const get = (client: string, key: string): Event => call(client, { type: 'get', key });
 export const getAll = (client: string, ...keys: readonly string[]): Event =>
   call(client, { type: 'getTransaction', keys });
-export const move = (client: string, site: string): Event => call(client, { type: 'move', site });
+const move = (client: string, site: string): Event => call(client, { type: 'move', site });
 
 /** The free clients take turns. Every put has a value of its own. */
 export function anything(callsMax: number): (world: World) => readonly Event[] {

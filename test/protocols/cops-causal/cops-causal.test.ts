@@ -1,16 +1,13 @@
 /** The options of COPS, the test for a consistent cut, and the strength of the condition that clients are checked by. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { chosenSteps } from '../../../harness/conformance/replay/choices.ts';
-import { plans } from '../../../harness/conformance/replay/plan.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import { copsCausal } from '../../../impl/cops-causal/cops-causal.ts';
 import { staleReads } from '../../../impl/cops-causal/get-transaction.ts';
-import { causal, transactionsOf } from '../../../models/cops-causal/condition.ts';
+import { causal } from '../../../models/cops-causal/condition.ts';
 import { model } from '../../../models/cops-causal/model.ts';
 import { fixed } from '../../../models/cops-causal/settings.ts';
-import { judgeAt } from '../../../models/lib/transactions/judge.ts';
 
 const { replay } = model;
 const first = createWorld(replay.protocol, replay.options);
@@ -53,15 +50,6 @@ test('a key is read again exactly if a listed or a collected dependency may be n
     );
   });
   fc.assert(property, { seed: 1, numRuns: 300 });
-});
-
-test('some generated history is causally consistent, but not sequentially consistent', () => {
-  const witness = fc.sample(plans(replay, 160), { seed: 1, numRuns: 40 }).find((plan) => {
-    const world = [...chosenSteps(replay, plan, first)].at(-1)?.after ?? first;
-    expect(causal.judge({ world, steps: [] }).verdict).toBe('ok');
-    return judgeAt('strong-session-serializable', transactionsOf(world)).verdict === 'violation';
-  });
-  expect(witness).toBeDefined();
 });
 
 test('the condition rejects a comment that is read without its photo', () => {

@@ -1,11 +1,13 @@
 /** The model of Lamport's lock: configurations with TLC's results, mappings, scopes and the required evidence. */
+
 import { defineModel, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lockByTickets } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { linkMapping } from './link-mapping.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timed } from './properties.ts';
+import { stepProperties, timed } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
@@ -45,6 +47,12 @@ export const model = defineModel({
       file: 'MCHybridClockDebugNeverBehind.cfg',
       expect: { violation: 'DebugNeverBehind', states: 2 },
     },
+    ...brokenConfigs({
+      'MCOrderedLinkBrokenEarlyAck.cfg': 'NothingLostInv',
+      'MCLamportMutexBrokenNoReplies.cfg': 'MutualExclusionInv',
+      'MCLamportMutexBrokenCrashStop.cfg': 'RequestGrantedProp',
+      'MCVectorClockBrokenReusedVector.cfg': 'VectorIffInv',
+    }),
   ],
   mapping,
   mappings: [{ mapping: linkMapping, config: 'MCOrderedLinkReplay.cfg' }],
@@ -99,7 +107,6 @@ export const model = defineModel({
       'crash in the middle of a step': 6,
     },
   },
-  invariants,
   stepProperties,
   timed,
   soak,

@@ -7,13 +7,11 @@ import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 /** Smaller than the time between two readings of a clock can be: even correct clocks are then ignored. */
 export const driftMax = 20;
 
-/** Named in any order. The drawn settings add a reorder buffer. */
-export const three = logicalClocks({
-  processes: ['bob', 'alice', 'carol'],
-  driftMax,
-  waitingMax: 8,
-  reorderMax: 0,
-});
+/** The drawn settings add a reorder buffer. */
+export const limits = { driftMax, waitingMax: 8, reorderMax: 0 };
+
+/** Named in any order. */
+export const three = logicalClocks({ processes: ['bob', 'alice', 'carol'], ...limits });
 
 const isReceipt = (effect: LockEffect) =>
   effect.kind === 'send' && effect.message.type === 'Received';
@@ -23,12 +21,7 @@ const isReceipt = (effect: LockEffect) =>
  * in which acknowledgements have arrived.
  */
 function withoutReceipts(processes: readonly string[]): Protocol<LockProgram> {
-  const protocol = logicalClocks({
-    processes,
-    driftMax,
-    waitingMax: 8,
-    reorderMax: 0,
-  });
+  const protocol = logicalClocks({ processes, ...limits });
   const honest = protocol.program('alice');
   const program: LockProgram = {
     ...honest,

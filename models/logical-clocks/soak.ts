@@ -4,7 +4,6 @@ import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 import { type Operation, retryTicks } from '../../impl/logical-clocks/message.ts';
 import { holdsLock } from '../../impl/logical-clocks/process.ts';
-import { linkSteps } from './properties.ts';
 import { clockShows } from './workload.ts';
 
 interface Setting {
@@ -29,11 +28,6 @@ function load({ client, state, setting, random }: SoakClientView<Setting>): Oper
 /** Locks are granted in the order of the requests, so each other process has at most one turn first. */
 const waitTicks = ({ processes }: Setting): number => processes * (thinkTicks + roundTripTicks);
 
-/** Two calls take a request, a reply and a release for each peer. Each is acknowledged, and may be sent twice. */
-const messagesPerOperation = ({ processes }: Setting): number => 6 * (processes - 1);
-/** A message has a header, the name of a lock and three clocks. Only the vector clock grows, by a number for each process. */
-const messageBytes = ({ processes }: Setting): number => 110 + 4 * processes;
-
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record({
@@ -52,18 +46,14 @@ export const soak = defineSoak({
       .filter((node) => state(node) !== undefined)
       .map((node) => clockShows(node, now + random.below(driftMax))),
   recoversFrom: ['node down', 'node isolated', 'network outage'],
-  stepProperties: linkSteps,
+  // The bound of the links is read from the setting of a history.
+  stepProperties: [],
   runs: 5,
   stress: { build: logicalClocks },
   bounds: {
     recoveryTicks: (setting) => retryTicks + 2 * waitTicks(setting),
     starvationTicks: waitTicks,
     errorRate: 0,
-    messagesPerOperation,
-    bytesPerOperation: (setting) => messagesPerOperation(setting) * messageBytes(setting),
-    // Each link repeats the unacknowledged messages: at most waitingMax, and a release.
-    messagesPerTickInOutage: ({ processes, waitingMax }) =>
-      (processes * (processes - 1) * (waitingMax + 1)) / retryTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

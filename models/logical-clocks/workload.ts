@@ -13,11 +13,11 @@ import {
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import type { Operation, ProcessInput } from '../../impl/logical-clocks/message.ts';
 import { holdsLock, ticketFor } from '../../impl/logical-clocks/process.ts';
+import { holdersIn } from './condition.ts';
 import { processIn } from './mapping.ts';
-import { holdersIn } from './mutual-exclusion.ts';
 
 const call = (node: string, operation: Operation): Event => callAny(node, operation);
-export const jobs = 'jobs';
+const jobs = 'jobs';
 export const acquire = (node: string, lock = jobs) => call(node, { type: 'acquire', lock });
 export const release = (node: string, lock = jobs) => call(node, { type: 'release', lock });
 export const clockShows = (node: string, now: number) =>
@@ -27,7 +27,7 @@ export const clockShows = (node: string, now: number) =>
 export const locks = [jobs, 'constructor'];
 
 /** The physical clocks of a run: one millisecond for each event, and a year too much where a clock is wrong. */
-export const year = 365 * 24 * 3600 * 1000;
+const year = 365 * 24 * 3600 * 1000;
 
 export const anything = competeFor(locks);
 

@@ -71,3 +71,10 @@ const firstCalled: Condition = {
 test('who has called first need not be served first: a generated history shows it', () => {
   expect(brokenByChance(model.replay, firstCalled)).toBe('the order of calls');
 });
+
+test('a client cannot acquire a lock that it holds, or release one that it does not', () => {
+  const stage = new PlainStage(createWorld(logicalClocks(setting)), mapping);
+  for (const event of [acquire('alice'), acquire('alice'), release('bob')])
+    stage.settle().take(event);
+  expect(stage.outcomes().slice(1)).toEqual(['alice fail', 'bob fail']);
+});

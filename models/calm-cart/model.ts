@@ -1,4 +1,5 @@
 /** The CALM cart: what is checked, the expected results, and the evidence that a run must give. */
+
 import { defineModel, type Effect, nodeNames, type Protocol, usualFaults } from 'lockstep/model';
 import { calmCart } from '../../impl/calm-cart/calm-cart.ts';
 import type { Message } from '../../impl/calm-cart/message.ts';
@@ -6,10 +7,10 @@ import { linearizableWithout } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, refusals, stepProperties, timedFor } from './properties.ts';
+import { checks, invariants, stepProperties } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
-import { allButOne, clients, defaults, settings } from './settings.ts';
+import { allButOne, cluster, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, endless, oneCart, settled } from './workload.ts';
 
@@ -75,14 +76,14 @@ export const model = defineModel({
   ],
   mapping: mappingFor(4, 3),
   invariants,
-  stepProperties: [...stepProperties, refusals(defaults.updatesMax)],
-  timed: timedFor(defaults),
+  stepProperties,
+  checks,
   soak,
   messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCCalmCartReplay.cfg',
-    protocol: calmCart({ replicas, clients }),
+    protocol: cluster(replicas),
     options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,

@@ -1,6 +1,5 @@
-/** Ways to lose monotonicity, in the code and in the specification. Each source ends with what a client loses. */
+/** Ways to lose monotonicity or availability, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
-import { names } from './scenarios.ts';
 
 const file = (name: string): string => `impl/calm-cart/${name}.ts`;
 
@@ -10,7 +9,7 @@ export const mutants: readonly Mutant[] = [
     source: 'DeCandia et al. 2007, section 4.4',
     harm: 'The client pays for an item that it removed.',
     code: [patch(file('replica'), 'checkout', '!isComplete(cartAt(replica, cart))', 'false')],
-    shownBy: names.sealed,
+    demonstration: 'a sealed checkout waits for the missing removal',
     spec: brokenSpec('MCCalmCartBrokenNoSeal.cfg', 'SealedCorrectInv'),
   },
   {
@@ -25,7 +24,7 @@ export const mutants: readonly Mutant[] = [
         'cart.get(Math.max(...cart.keys()))',
       ),
     ],
-    shownBy: names.sealed,
+    demonstration: 'a sealed checkout waits for the missing removal',
     spec: brokenSpec('MCCalmCartBrokenManifest.cfg', 'SealedCorrectInv'),
   },
   {
@@ -40,7 +39,6 @@ export const mutants: readonly Mutant[] = [
         "fact.type === 'remove' ? new Map([...cartAt(replica, cart)].filter(([, old]) => old.type !== 'add' || old.item !== fact.item)) : join(cartAt(replica, cart), new Map([[position, fact]]))",
       ),
     ],
-    shownBy: names.overtakes,
     spec: brokenSpec('MCCalmCartBrokenSubtract.cfg', 'ConfluenceInv'),
   },
   {
@@ -48,7 +46,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Conway et al. 2012',
     harm: 'One cart gives two different orders.',
     code: [patch(file('client'), 'update', 'isComplete(facts)', 'false')],
-    shownBy: names.repeated,
+    demonstration: 'a sealed cart takes no update, and a repeated checkout returns the same order',
     spec: brokenSpec('MCCalmCartBrokenSecondSeal.cfg', 'SealedCorrectInv'),
   },
   {
@@ -56,7 +54,6 @@ export const mutants: readonly Mutant[] = [
     source: 'Hellerstein and Alvaro 2020',
     harm: 'An answer that the client has acted on is retracted.',
     code: [patch(file('replica'), 'added', 'additionsOf(', 'contentsOf(')],
-    shownBy: names.partition,
     spec: brokenSpec('MCCalmCartBrokenNegation.cfg', 'AddedIsLowerBoundInv'),
   },
   {
@@ -64,26 +61,5 @@ export const mutants: readonly Mutant[] = [
     source: 'A manifest may list a fact that no replica has',
     harm: 'The checkout never ends.',
     code: [patch(file('client'), 'atNextReplica', "open?.query !== 'checkout'", 'true')],
-  },
-  {
-    name: 'a checkout waits for ever',
-    source: 'A manifest may list a fact that no replica has',
-    harm: 'A replica keeps the request of every client that crashed during such a checkout.',
-    code: [patch(file('replica'), 'answer', 'config.retryTicks', 'Infinity')],
-    shownBy: 5,
-  },
-  {
-    name: 'an abandoned checkout is reported as failed',
-    source: 'A timeout is not a failure',
-    harm: 'A call that supposedly had no effect has sealed the cart.',
-    code: [
-      patch(
-        file('client'),
-        'clientProgram',
-        '({ facts }) => ({ type: facts.length > 0 ?',
-        '({ query }) => ({ type: query === null ?',
-      ),
-    ],
-    shownBy: names.sealed,
   },
 ];

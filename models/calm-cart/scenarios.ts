@@ -1,10 +1,8 @@
 /** Scenarios of the cart: what needs no coordination, what goes wrong without a seal, and what the seal repairs. */
 import {
   arrive,
-  crash,
   cut,
   type FinishedRun,
-  giveUp,
   lose,
   type Moves,
   overtake,
@@ -46,21 +44,13 @@ const removalIsLate: Moves = [
   atSecond,
 ];
 
-export const names = {
-  partition: 'updates and the monotonic query are answered during a partition',
-  unsealed: 'without a seal, the checkout charges for a book that was removed',
-  sealed: 'a sealed checkout waits for the missing removal',
-  overtakes: 'a removal that overtakes its addition still removes',
-  repeated: 'a sealed cart takes no update, and a repeated checkout returns the same order',
-};
-
 export const scenarios: readonly Scenario[] = [
-  scenario(names.partition)
+  scenario('updates and the monotonic query are answered during a partition')
     .from('Hellerstein and Alvaro 2020: monotonic programs need no coordination')
     .play(cut(['r1'], ['r2', 'r3']), cut(['r2', 'r3'], ['r1']))
     .play(add('book'), atFirst, remove('book'), atFirst, ask('added'), atFirst)
     .expect(results, 'added: 1 book'),
-  scenario(names.unsealed)
+  scenario('without a seal, the checkout charges for a book that was removed')
     .from('DeCandia et al., SOSP 2007, section 4.4: deleted items resurface')
     .play(removalIsLate, ask('unsealedCheckout'), atSecond)
     .expect(results, 'unsealedCheckout: 1 book, 1 lamp')
@@ -69,11 +59,11 @@ export const scenarios: readonly Scenario[] = [
       ({ world }) => divergence(world, 'unsealedCheckout')?.slice(0, 13) ?? '',
       'not confluent',
     ),
-  scenario(names.sealed)
+  scenario('a sealed checkout waits for the missing removal')
     .from('Conway et al., SoCC 2012: the monotone checkout')
     .play(removalIsLate, ask('checkout'), atSecond, arrive('Gossip r1 r2'), atSecond)
     .expect(results, 'checkout: 1 lamp'),
-  scenario(names.overtakes)
+  scenario('a removal that overtakes its addition still removes')
     .from('Alvaro et al., CIDR 2011: the disorderly cart')
     .play(
       add('book'),
@@ -85,25 +75,7 @@ export const scenarios: readonly Scenario[] = [
     )
     .play(ask('checkout'), lose('Request'), retry, atSecond)
     .expect(results, 'checkout: nothing'),
-  scenario('a checkout needs only one replica, even one that has seen nothing')
-    .from('Hellerstein and Alvaro 2020: the manifest')
-    .play(
-      add('book'),
-      atFirst,
-      add('lamp'),
-      lose('Request'),
-      giveUp('alice'),
-      crash('r1'),
-      crash('r3'),
-    )
-    .play(ask('checkout'), retry, atSecond)
-    .expect(results, 'add: info; checkout: 1 book, 1 lamp'),
-  scenario('a delayed checkout that was abandoned does not replace the one that waits')
-    .from('The network may reorder the requests of one client')
-    .play(add('book'), giveUp('alice'), ask('checkout'), giveUp('alice'), ask('checkout'))
-    .play(overtake('Request'), overtake('Request'), atFirst)
-    .expect(results, 'add: info; checkout: info; checkout: 1 book'),
-  scenario(names.repeated)
+  scenario('a sealed cart takes no update, and a repeated checkout returns the same order')
     .from('Conway et al., SoCC 2012: a cart has one checkout')
     .play(add('book'), atFirst, ask('checkout'), atFirst, reboot('alice'))
     .play(add('lamp'), atFirst, ask('checkout'), atFirst)

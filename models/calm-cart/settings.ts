@@ -1,10 +1,22 @@
 /** The clusters of random histories: the number of replicas, all options, and the names of carts and items vary. */
-import { defineSettings, nodeNames, similarNames, type World } from 'lockstep/model';
+
+import {
+  defineSettings,
+  nodeNames,
+  type Protocol,
+  similarNames,
+  type World,
+  withSetup,
+} from 'lockstep/model';
 import { calmCart } from '../../impl/calm-cart/calm-cart.ts';
-import { refusals, stepProperties, timedFor } from './properties.ts';
+import type { Limits } from './properties.ts';
 
 export const clients = ['alice', 'bob'];
 export const defaults = { updatesMax: 200, retryTicks: 10, gossipTicks: 15, gossipMax: 256 };
+
+export function cluster(replicas: readonly string[], limits: Partial<Limits> = {}): Protocol {
+  return withSetup(calmCart({ replicas, clients, ...limits }), { ...defaults, ...limits });
+}
 
 /** Any one replica is enough. */
 export function allButOne(replicas: readonly string[]): readonly (readonly string[])[] {
@@ -25,11 +37,9 @@ export const settings = defineSettings({
   scope: ({ replicaCount, carts: _, items: __, ...options }) => {
     const replicas = nodeNames('r', replicaCount);
     return {
-      protocol: calmCart({ replicas, clients, ...options }),
+      protocol: cluster(replicas, options),
       constants: { Replica: new Set(replicas), MaxUpdate: options.updatesMax },
       survives: allButOne(replicas),
-      timed: timedFor(options),
-      stepProperties: [...stepProperties, refusals(options.updatesMax)],
     };
   },
 });

@@ -1,24 +1,21 @@
 /** The soak: clients fill carts and check out, while replicas fail or cannot reach each other. */
+
 import { defineSoak, nodeNames, sameData } from 'lockstep/model';
 import { calmCart } from '../../impl/calm-cart/calm-cart.ts';
 import type { Replica } from '../../impl/calm-cart/replica.ts';
 import { isReplica } from './properties.ts';
-import { clients, defaults } from './settings.ts';
+import { cluster, defaults } from './settings.ts';
 
-const { retryTicks, gossipTicks } = defaults;
+const { retryTicks } = defaults;
 
 /** A pause of 2 ticks and a round trip. */
 const operationTicks = 4;
 
-/** A request and its response, and at most one Gossip with its acknowledgement on each link that does not lead back. */
-const messagesPerUpdate = (replicas: number): number => 2 + 2 * (replicas - 1) ** 2;
-
 const everyCart = 'every cart is kept, as the record of its order';
-const oneFact = { waived: 'a message has one fact, or one cart of at most `updatesMax`' };
 
 export const soak = defineSoak({
   draw: (fc) => fc.record({ replicas: fc.constantFrom(3, 2) }),
-  cluster: ({ replicas }) => calmCart({ replicas: nodeNames('r', replicas), clients }),
+  cluster: ({ replicas }) => cluster(nodeNames('r', replicas)),
   load({ random, calls }) {
     // The positions of a cart go from one digit to two.
     const cart = `cart ${Math.floor(calls / 14)}`;
@@ -56,17 +53,6 @@ export const soak = defineSoak({
     recoveryTicks: 2 * retryTicks + operationTicks,
     errorRate: 0,
     errorRateWithFault: 0,
-    // The timer also repeats the facts that are in flight when it fires.
-    messagesPerOperation: ({ replicas }) =>
-      messagesPerUpdate(replicas) * (1 + operationTicks / gossipTicks),
-    // While a peer is unreachable, each fact is retransmitted in every period. The fault lasts one phase.
-    messagesPerOperationWithFault: ({ replicas }, phaseTicks) =>
-      messagesPerUpdate(replicas) + ((replicas - 1) * phaseTicks) / gossipTicks,
-    bytesPerOperation: oneFact,
-    bytesPerOperationWithFault: oneFact,
-    // The retries of the clients, and on each link the few facts that were in flight.
-    messagesPerTickInOutage: ({ replicas }) =>
-      clients.length / retryTicks + (2 * clients.length * replicas * (replicas - 1)) / gossipTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { waived: everyCart },

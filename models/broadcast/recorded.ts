@@ -15,4 +15,19 @@ export const recorded = {
     "MCCausalBroadcastLiveness.cfg": [158, 371, 11],
     "MCCausalBroadcastLarge.cfg": [217587, 1198224, 28],
   },
+  costs: {
+    "messagesPerOperationWithFault": 21.6,
+    "bytesPerOperation": 2280,
+    "bytesPerOperationWithFault": 2370,
+    "messagesPerTickInOutage": 2.72,
+  },
+  mutants: {
+    "only the sender passes its message on": 2,
+    "a message is delivered as soon as it is here, and the broadcast called uniform": 1,
+    "delivery ignores the vector clock": 13,
+    "a message is forgotten as soon as it is delivered": 5,
+    "a node acknowledges a message before it is durable": 1,
+    "a message is announced as stable when only a minority has it": 41,
+    "a full inbox drops its oldest message, even for a subscriber": 2,
+  },
 };

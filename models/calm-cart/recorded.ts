@@ -5,4 +5,19 @@ export const recorded = {
     "MCCalmCartGossip.cfg": [5470, 33823, 14],
     "MCCalmCartOneReplica.cfg": [1636, 7360, 11],
   },
+  costs: {
+    "messagesPerOperation": 9.55,
+    "messagesPerOperationWithFault": 18.2,
+    "bytesPerOperation": 690,
+    "bytesPerOperationWithFault": 1520,
+    "messagesPerTickInOutage": 0.267,
+  },
+  mutants: {
+    "the checkout reads the local facts without waiting": 3,
+    "the manifest is whatever the replica has when the seal arrives": 3,
+    "a removal is a set difference": 2,
+    "a sealed cart takes updates, and a second seal": 3,
+    "the monotonic query contains a negation": 30,
+    "a retried checkout does not carry the cart": 1,
+  },
 };

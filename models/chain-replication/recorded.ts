@@ -19,4 +19,22 @@ export const recorded = {
     "MCCraqBoundedLarge.cfg": [12245, 94535, 25],
     "MCCraqLivenessLarge.cfg": [4565, 24199, 20],
   },
+  costs: {
+    "messagesPerOperation": 7.13,
+    "messagesPerOperationWithFault": 7.68,
+    "bytesPerOperation": 656,
+    "bytesPerOperationWithFault": 719,
+    "messagesPerTickInOutage": 1.22,
+    "messagesPerTickAtRest": 0.75,
+  },
+  mutants: {
+    "the head answers an update before the tail has it": 1,
+    "a new tail answers queries before it has processed its backlog": 10,
+    "after the failure of a middle server nothing is sent again": 1,
+    "a removed tail continues answering": 1,
+    "an update that is sent again is processed again": 1,
+    "a restarted server keeps its old place in the chain": 10,
+    "the last server that has caught up is retired, and the store is lost": "soak",
+    "CRAQ returns a dirty version": 1,
+  },
 };

@@ -5,4 +5,20 @@ export const recorded = {
     "MCCopsLiveness.cfg": [2548, 15965, 16],
     "MCCopsGt.cfg": [26176, 34244, 16],
   },
+  costs: {
+    "messagesPerOperation": 10.5,
+    "messagesPerOperationWithFault": 10.6,
+    "bytesPerOperation": 967,
+    "bytesPerOperationWithFault": 1450,
+    "messagesPerTickInOutage": 4.89,
+  },
+  mutants: {
+    "a remote write is applied without a dependency check": 5,
+    "a get does not extend the context": 2,
+    "the write that arrives last wins": 5,
+    "a newer, concurrent version satisfies a dependency": 7,
+    "a get-transaction has no second round": 21,
+    "dependencies are collected before every data centre has the write": 2,
+    "a session moves without a dependency check": 18,
+  },
 };

@@ -1,9 +1,9 @@
 /** Requirements on the links, which LamportMutex.tla takes to be reliable queues: their bound, and retransmission. */
 
-import { durableBeforeSent, stepProperty, within } from 'lockstep/model';
+import { stepProperty, within } from 'lockstep/model';
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import { type Message, type Operation, retryTicks } from '../../impl/logical-clocks/message.ts';
-import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { isTimer, messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
 import { limits } from './scopes.ts';
 import { settings } from './settings.ts';
 
@@ -22,7 +22,12 @@ export const stepProperties = [
       return (outcomeIn(step)?.type === 'fail') === (isFull || isHeld);
     },
   ),
-  durableBeforeSent(),
+  // A step may have several events, so a later record can follow a message.
+  stepProperty(
+    'an event is durable before a message reveals it',
+    ({ effects }) => effects.some(({ kind }) => kind === 'persist'),
+    persistsFirst,
+  ),
 ];
 
 export const timed = [

@@ -10,4 +10,18 @@ export const recorded = {
     "MCHybridClock.cfg": [947, 5871, 12],
     "MCHybridClockFaulty.cfg": [2349, 22154, 12],
   },
+  costs: {
+    "messagesPerOperation": 7.61,
+    "bytesPerOperation": 646,
+    "messagesPerTickInOutage": 4.25,
+  },
+  mutants: {
+    "ties between equal times are not broken by name, and two processes hold the lock": 6,
+    "a process that takes a message does not put its clock forward": 1,
+    "a reply overtakes a request, and two processes hold the lock": 1,
+    "a process restarts without its queue": 1,
+    "taking a message is not counted as an event, and concurrent events look ordered": 1,
+    "one bad clock puts all others forward": 1,
+    "the hybrid clock does not survive a restart": 1,
+  },
 };

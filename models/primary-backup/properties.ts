@@ -117,7 +117,6 @@ export const stepProperties: readonly StepProperty[] = [
   ),
 ];
 
-
 export const [beatTicks, timeoutTicks, retryTicks] = [10, 35, 8];
 
 /** A heartbeat of the current primary, or progress in a failover. */

@@ -17,4 +17,22 @@ export const recorded = {
     "MCPlacementZones.cfg": [138, 876, 5],
     "MCPlacementZonesLiveness.cfg": [52, 121, 4],
   },
+  costs: {
+    "messagesPerOperation": 12.9,
+    "messagesPerOperationWithFault": 12.8,
+    "bytesPerOperation": 1190,
+    "bytesPerOperationWithFault": 1170,
+    "messagesPerTickInOutage": 1.68,
+    "messagesPerTickAtRest": 0.9,
+  },
+  mutants: {
+    "the last backup to answer is promoted": 10,
+    "the longest log is promoted, whatever its epoch": "fuzz",
+    "backups still follow a deposed primary": 10,
+    "semi-synchronous replication silently falls back to asynchronous": 1,
+    "a returning replica compares lengths instead of epochs": 71,
+    "a replica outside the in-sync set is promoted": 39,
+    "a primary that reaches only the coordinator is never replaced": "soak",
+    "a replica with a new disk takes part at once": "soak",
+  },
 };

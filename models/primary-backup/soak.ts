@@ -36,7 +36,6 @@ const failoverTicks = (setting: Setting): number =>
   shrinkTicks(setting) +
   2 * (beatTicks + snapshotTicks + sizeOf(setting) * retryTicks);
 
-
 const isSnapshot = (message: Message): boolean => 'store' in message && message.store !== null;
 
 function isInSync(view: SoakView): boolean {

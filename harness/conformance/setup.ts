@@ -43,6 +43,12 @@ export function setupOf<Setup>({ protocol }: { readonly protocol: Protocol }): S
   throw new TypeError(`a scope builds the protocol ${protocol.name} without withSetup`);
 }
 
+/** The protocol, with the setup of `original` unless it has its own. */
+export function inheritSetup(protocol: Protocol, original: Protocol): Protocol {
+  if (setupKey in protocol || !(setupKey in original)) return protocol;
+  return withSetup(protocol, original[setupKey]);
+}
+
 /** The model with the `checks` of this protocol in place of those of another. Throws as `setupOf` does, unless the setup is `optional`. */
 export function withChecksOf<M extends ChecksBySetup>(
   model: M,

@@ -1,4 +1,5 @@
 /** Decides which stress conditions apply to a model, and turns the plan of an ordinary run into that of a stress run. */
+import { inheritSetup } from '../../setup.ts';
 import { defaultRuns, type Plan, planOf, resolved, type SoakedModel } from '../plan.ts';
 import { withOddNames } from './odd-names.ts';
 import { type Builder, defaultOptions, isRecord } from './options.ts';
@@ -25,7 +26,7 @@ function stressRunsOf(model: SoakedModel): readonly StressRun[] {
 export function builderOf({ model, setting, protocol }: Plan): Builder {
   const { build = () => protocol, keptOptions = {} } = model.soak.stress ?? {};
   return {
-    build: (options) => build(options, setting),
+    build: (options) => inheritSetup(build(options, setting), protocol),
     isKept: (option) => option.split('.').some((name) => Object.hasOwn(keptOptions, name)),
   };
 }

@@ -12,7 +12,7 @@ import {
   isQuorumOf,
   latestConfiguration,
 } from './membership/configuration.ts';
-import type { Pair, RaftEffect } from './message.ts';
+import type { ClientRequestMessage, Pair, RaftEffect } from './message.ts';
 import { firstMachine, type Machine } from './sessions/machine.ts';
 import type { Store } from './state-machine.ts';
 
@@ -89,6 +89,8 @@ export interface Server extends Durable, Configured {
   readonly sending: Readonly<Record<NodeId, { readonly index: number; readonly offset: number }>>;
   /** Of a leader: the server that it transfers leadership to (leadTransferee in etcd). */
   readonly transferee: NodeId | null;
+  /** Of a leader: the reads that wait for the first commit of its term, at most one for each client. */
+  readonly earlyReads: readonly ClientRequestMessage[];
   /** Of a leader: the membership changes that wait, at most one for each client. */
   readonly changes: readonly PendingChange[];
   /** Of a leader: removed servers that still receive its log, so that they learn of their removal. */
@@ -119,6 +121,7 @@ const noLeaderState = {
   progress: {},
   sending: {},
   transferee: null,
+  earlyReads: [],
   changes: [],
   leaving: [],
 } as const;

@@ -27,7 +27,9 @@ export const model = defineModel({
     'Ongaro, bug in single-server membership changes, raft-dev, 10 July 2015',
   ],
   files: { sources: ['../../impl/raft/membership'] },
-  revisions: [{ change: 'a new log is recorded as complete at once' }],
+  revisions: [
+    { change: 'a new log is recorded as complete at once, and a new leader queues reads' },
+  ],
   recorded,
   configs: [
     'MCRaftReconfig.cfg',

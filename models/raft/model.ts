@@ -103,7 +103,7 @@ export const model = defineModel({
   revisions: [
     {
       change:
-        'the rejection of an AppendEntries of an old term has round 0, and a new log is recorded as complete at once',
+        'the rejection of an AppendEntries of an old term has round 0, a new log is recorded as complete at once, and a new leader queues reads',
       specification: 'changed',
     },
   ],

@@ -24,7 +24,11 @@ export function checks({ setting, options }: Setup) {
         'sessions and waiting clients are bounded',
         isServer,
         ({ server }) =>
-          Math.max(server.machine.sessions.size, server.waitingClients.size) <= given.sessionsMax,
+          Math.max(
+            server.machine.sessions.size,
+            server.waitingClients.size,
+            server.earlyReads.length,
+          ) <= given.sessionsMax,
       ),
     ],
     stepProperties: [

@@ -68,6 +68,13 @@ export const scenarios: readonly Scenario[] = [
     .play(put('c2', '2a'), timer('c2', 'retry'), work('c2', 's2', 's3'))
     .play(get('c1'), work('c1', 's1'))
     .expect(outcomes, 'c2 null, c1 waits'),
+  scenario('a new leader answers a read once an entry of its own term is committed')
+    .from('Ongaro 2014, section 6.4, step 1')
+    .play(ready, put('c1', '1a'), all, crash('s1'), restart('s1'), synced('s1'))
+    // s1 has the write, but no longer knows that it is committed.
+    .play(timer('s2', 'election'), loseAll, win('s1', 's2'))
+    .play(get('c2'), deliver('ClientRequest', 'c2', 's1'), all)
+    .expect(outcomes, 'c1 null, c2 "1a"'),
   scenario('a retried command is executed once')
     .from('Ongaro 2014, section 6.3')
     .play(ready, append('c1', '1a'), duplicate('ClientRequest', 'c1', 's1'))

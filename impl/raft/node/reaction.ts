@@ -39,6 +39,7 @@ import {
   answerRead,
   apply,
   clientRequest,
+  deferRead,
   expire,
   readRequest,
   repeatAnswer,
@@ -183,7 +184,8 @@ function serve(
   }
   const input = { message, stateMachine };
   if (stateMachine.isRead(request.operation)) {
-    return named(['ReadRequest', self, message], readRequest(server, input));
+    const read = named(['ReadRequest', self, message], readRequest(server, input));
+    return read.length > 0 ? read : named(null, deferRead(server, message, sessionsMax));
   }
   const command = withOpening(message);
   const isChange = reconfiguration?.isChange(request.operation) === true;
@@ -204,7 +206,7 @@ function withFollowUps(
   return last === undefined ? [] : [...taken, ...followUps(options, last.state)];
 }
 
-/** The actions that need no input: winning an election, committing, applying, and answering confirmed reads. */
+/** The actions that need no input: winning an election, committing, applying, and serving the reads that wait. */
 function followUps(options: ReactionOptions, server: Server): readonly NamedStep[] {
   const taken: NamedStep[] = [];
   for (let state = server; ; ) {
@@ -227,11 +229,19 @@ function followUp(options: ReactionOptions, server: Server): NamedStep | undefin
     ...named(['BecomeLeader', self], becomeLeader(server)),
     ...named(['AdvanceCommit', self], advanceCommit(server)),
     ...named(['Apply', self], apply(server, options)),
+    ...resumeRead(server, stateMachine),
     ...(ready === undefined ? [] : answer(ready)),
   ][0];
   return (
     next ?? (server.role === 'Leader' ? options.reconfiguration?.followUp(server)[0] : undefined)
   );
+}
+
+function resumeRead(server: Server, stateMachine: StateMachine): readonly NamedStep[] {
+  const [message] = server.earlyReads;
+  if (message === undefined) return [];
+  const rest = { ...server, earlyReads: server.earlyReads.slice(1) };
+  return named(['ReadRequest', server.self, message], readRequest(rest, { message, stateMachine }));
 }
 
 /** The step for a leader's snapshot that is complete and durable. */

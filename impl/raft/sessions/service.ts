@@ -142,6 +142,20 @@ export function readRequest(
   };
 }
 
+/** A new leader keeps a read until `readRequest` can take it, so that the client need not wait for its retry. */
+export function deferRead(
+  server: Server,
+  message: ClientRequestMessage,
+  clientsMax: number,
+): ServerStep | undefined {
+  if (termAt(server, server.commitIndex) === server.currentTerm) return undefined;
+  const own = server.earlyReads.find(({ source }) => source === message.source);
+  if (own !== undefined && own.request.number >= message.request.number) return undefined;
+  const others = server.earlyReads.filter((other) => other !== own);
+  if (others.length >= clientsMax) return undefined;
+  return { state: { ...server, earlyReads: [...others, message] }, effects: [] };
+}
+
 /**
  * Answers a confirmed read once the state machine has reached the read index.
  * @spec Raft!AnswerRead

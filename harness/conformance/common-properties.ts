@@ -23,6 +23,11 @@ export function durableBeforeSent<State>(appliesTo: Filter<State> = () => true):
   );
 }
 
+/** The first word of a timer's name. Any others are its subject: `retry s1`. */
+export function timerKind(timer: string): string {
+  return timer.split(' ', 1)[0] as string;
+}
+
 /**
  * Timers are set for no longer than their options allow. Give a lower bound only where safety needs one, as for a lease.
  *
@@ -35,7 +40,7 @@ export function timerBounds<State>(
   appliesTo: Filter<State> = () => true,
 ): StepProperty {
   const byKind = new Map(Object.entries(bounds));
-  const boundOf = (timer: string) => byKind.get(timer.split(' ', 1)[0] as string);
+  const boundOf = (timer: string) => byKind.get(timerKind(timer));
   return stepProperty<State>(
     `timers keep to their bounds: ${Object.keys(bounds).join(', ')}`,
     (step) =>

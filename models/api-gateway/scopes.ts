@@ -8,11 +8,11 @@ import {
   input,
   type Protocol,
   type World,
+  withoutEffects,
 } from 'lockstep/model';
 import type { Message, Operation, TokenKind } from '../../impl/api-gateway/message.ts';
 import type { Settings } from '../../impl/api-gateway/options.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
-import { withoutEffects } from '../lib/rewritten-effects.ts';
 import {
   build,
   clusterOf,

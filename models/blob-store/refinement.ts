@@ -9,6 +9,7 @@ import {
   type Program,
   type Protocol,
   type World,
+  withoutEffects,
 } from 'lockstep/model';
 import type { Custodian, CustodianInput } from '../../impl/blob-store/custodian.ts';
 import { type Command, managerMachine } from '../../impl/blob-store/manager.ts';
@@ -17,7 +18,6 @@ import { type Change, nextId } from '../../impl/blob-store/stream-manager.ts';
 import { protocolOf } from '../../impl/lib/define-protocol.ts';
 import type { Store } from '../../impl/raft/state-machine.ts';
 import { withStoppedClocks } from '../lib/raft-group.ts';
-import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { clients, fixed, storeFor } from './cluster.ts';
 import { indexedKeys, indexMapping } from './index-mapping.ts';
 import { extentsIn, newestStore } from './metadata.ts';

@@ -6,6 +6,7 @@ import {
   type ListenScope,
   type NodeId,
   type Protocol,
+  withScaledTimers,
   withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
@@ -13,7 +14,6 @@ import { defaultTuning } from '../../impl/cdn/options.ts';
 import { type Message, ticks } from '../../impl/http-cache/message.ts';
 import { complete } from '../../impl/lib/effects.ts';
 import { listen as httpCache, originTicks } from '../http-cache/listen.ts';
-import { withScaledTimers } from '../lib/rewritten-effects.ts';
 import { replayed, type Setup } from './scopes.ts';
 
 /** The nodes of a real cluster, with or without the listener. */

@@ -7,12 +7,14 @@ import {
   callsOf,
   type Effect,
   type Event,
+  fire,
   input,
   type NodeId,
   type Program,
   type Protocol,
   type RefineScopeDefinition,
   type World,
+  withManualTimers,
   withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
@@ -29,7 +31,6 @@ import {
 import type { Shield } from '../../impl/cdn/shield.ts';
 import type { Request } from '../../impl/http-cache/message.ts';
 import { send } from '../../impl/lib/effects.ts';
-import { fire, withManualTimers } from '../lib/manual-timers.ts';
 import { bareRequest, getRequest, putRequest } from './pages.ts';
 import { cacheOf, purgeRecords, purgesOf, watched, writesOf } from './projection.ts';
 import { purgeLogMapping } from './purge-log-mapping.ts';

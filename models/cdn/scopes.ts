@@ -6,6 +6,7 @@ import {
   type NodeId,
   type Protocol,
   similarNames,
+  withoutEffects,
   withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
@@ -13,7 +14,6 @@ import { type CdnSettings, serversOf, type Tuning } from '../../impl/cdn/options
 import type { Shield } from '../../impl/cdn/shield.ts';
 import { ticks, type Written } from '../../impl/http-cache/message.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
-import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { firstPage, type Kind } from './pages.ts';
 
 export const [origin, shield] = ['origin', 'shield'];

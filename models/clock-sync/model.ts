@@ -1,9 +1,8 @@
 /** Clock synchronization: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, nodeNames, usualFaults, withSetup } from 'lockstep/model';
+import { defineModel, nodeNames, usualFaults, withManualTimers, withSetup } from 'lockstep/model';
 import type { Clock } from '../../impl/clock-sync/clock.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';
 import { type ClockSettings, clockSettings } from '../../impl/clock-sync/options.ts';
-import { withManualTimers } from '../lib/manual-timers.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';

@@ -5,12 +5,12 @@ import {
   nodeNames,
   type Protocol,
   setupOf,
+  withoutEffects,
   withSetup,
 } from 'lockstep/model';
 import type { Clock } from '../../impl/clock-sync/clock.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';
 import type { ClockSettings } from '../../impl/clock-sync/options.ts';
-import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { timedOf } from './timed.ts';
 
 export const clients = ['alice', 'bob'];

@@ -1,9 +1,8 @@
 /** Clients read their clocks, and the falsetickers are miscalibrated: slightly, which is harder to tolerate, or grossly. */
-import { call, type Event, freeClients, input, timeOf, type World } from 'lockstep/model';
+import { call, type Event, fire, freeClients, input, timeOf, type World } from 'lockstep/model';
 import { type Clock, pollTimer, read } from '../../impl/clock-sync/clock.ts';
 import type { Message } from '../../impl/clock-sync/message.ts';
 import type { TimeServer } from '../../impl/clock-sync/server.ts';
-import { fire } from '../lib/manual-timers.ts';
 import { realTime } from './mapping.ts';
 import { falsetickers, settingsOf, watched } from './scopes.ts';
 

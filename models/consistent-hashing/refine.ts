@@ -5,11 +5,11 @@ import {
   type Protocol,
   type RefineScopeDefinition,
   type World,
+  withInitialRecords,
+  withRewrittenEffects,
 } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
 import type { ServerRecord } from '../../impl/consistent-hashing/message.ts';
-import { withInitialRecords } from '../lib/initial-records.ts';
-import { withRewrittenEffects } from '../lib/rewritten-effects.ts';
 import { service, serviceOf, x } from './projection.ts';
 import { join, leave, put } from './workload.ts';
 

@@ -1,10 +1,15 @@
 /** The datagram transport: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, defineSettings, type Protocol, usualFaults } from 'lockstep/model';
+import {
+  defineModel,
+  defineSettings,
+  type Protocol,
+  usualFaults,
+  withManualTimers,
+} from 'lockstep/model';
 import { type Limits, type Settings, settingsOf } from '../../impl/datagram-transport/options.ts';
 import type { Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';
 import { brokenConfigs } from '../lib/broken-configs.ts';
-import { withManualTimers } from '../lib/manual-timers.ts';
 import { inOrder } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';

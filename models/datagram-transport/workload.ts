@@ -1,9 +1,8 @@
 /** Both endpoints write, read and publish. The client moves and forges its address, and both forge acknowledgements. */
-import { call, type Event, freeClients, input, setupOf, type World } from 'lockstep/model';
+import { call, type Event, fire, freeClients, input, setupOf, type World } from 'lockstep/model';
 import type { Settings } from '../../impl/datagram-transport/options.ts';
 import { peerOf } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';
-import { fire } from '../lib/manual-timers.ts';
 import { endpointIn, nodes, victim } from './scopes.ts';
 
 export const write = (node: string, stream: number, data: string): Event =>

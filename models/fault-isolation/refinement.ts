@@ -6,10 +6,10 @@ import {
   isFree,
   type Protocol,
   type World,
+  withoutEffects,
 } from 'lockstep/model';
 import { byRendezvous } from '../../impl/lib/hash/placements.ts';
 import { withStoppedClocks } from '../lib/raft-group.ts';
-import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { type Cluster, cellsOf, clusterOf, fixed, isWorker, protocolFor } from './cluster.ts';
 import { shardingMapping } from './sharding-mapping.ts';
 import { contentOf, directoryIn, routesIn } from './views.ts';

@@ -2,14 +2,15 @@
  * The proxy of `lockstep run http-cache --listen`. The listener's clients serve unrelated users, so they are not
  * browsers: they have no cache, and pass each request to the shared proxy.
  */
-import type {
-  HttpAdapter,
-  HttpResponse,
-  ListenContext,
-  ListenScope,
-  NodeId,
-  Program,
-  Protocol,
+import {
+  type HttpAdapter,
+  type HttpResponse,
+  type ListenContext,
+  type ListenScope,
+  type NodeId,
+  type Program,
+  type Protocol,
+  withScaledTimers,
 } from 'lockstep/model';
 import { gatewayTimeout } from '../../impl/http-cache/answer.ts';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
@@ -24,7 +25,6 @@ import {
 } from '../../impl/lib/client/single-attempt.ts';
 import { send } from '../../impl/lib/effects.ts';
 import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
-import { withScaledTimers } from '../lib/rewritten-effects.ts';
 import { site, userNames } from './pages.ts';
 
 const [origin, proxy] = ['origin', 'proxy'];

@@ -1,7 +1,6 @@
 /** HTTP caching: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, type LinkAssumption, type Protocol } from 'lockstep/model';
+import { defineModel, type LinkAssumption, type Protocol, withoutTimers } from 'lockstep/model';
 import { brokenConfigs } from '../lib/broken-configs.ts';
-import { withoutTimers } from '../lib/rewritten-effects.ts';
 import { build, checks } from './checks.ts';
 import { collapsingMapping } from './collapsing-mapping.ts';
 import { boundedStaleness } from './condition.ts';

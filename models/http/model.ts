@@ -1,10 +1,9 @@
 /** HTTP: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, type WorldOptions } from 'lockstep/model';
+import { defineModel, type WorldOptions, withoutTimers } from 'lockstep/model';
 import { timeoutTimer } from '../../impl/http/client.ts';
 import { http } from '../../impl/http/http.ts';
 import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
-import { withoutTimers } from '../lib/rewritten-effects.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';

@@ -7,11 +7,11 @@ import {
   type Protocol,
   similarNames,
   usualFaults,
+  withManualTimers,
+  withoutEffects,
 } from 'lockstep/model';
 import { type Settings, settingsOf } from '../../impl/l4-load-balancer/options.ts';
 import { brokenConfigs } from '../lib/broken-configs.ts';
-import { withManualTimers } from '../lib/manual-timers.ts';
-import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';

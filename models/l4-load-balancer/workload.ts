@@ -3,6 +3,7 @@ import {
   call,
   type Event,
   type FinishedRun,
+  fire,
   freeClients,
   input,
   isFree,
@@ -19,7 +20,6 @@ import {
 } from '../../impl/l4-load-balancer/controller.ts';
 import type { Router } from '../../impl/l4-load-balancer/router.ts';
 import { blockSize } from '../../impl/lib/client/request-numbers.ts';
-import { fire } from '../lib/manual-timers.ts';
 import { numbersMax, settingsIn } from './scopes.ts';
 
 export const send = (client: string, connection: string, data: string): Event =>

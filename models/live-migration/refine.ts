@@ -5,6 +5,8 @@ import {
   type RefineScopeDefinition,
   tryInput,
   type World,
+  withInitialRecords,
+  withRewrittenEffects,
 } from 'lockstep/model';
 import {
   type LiveMigrationOptions,
@@ -12,8 +14,6 @@ import {
 } from '../../impl/live-migration/live-migration.ts';
 import type { MigratorProgram } from '../../impl/live-migration/migrator.ts';
 import { type Phase, type PhaseName, rulesOf } from '../../impl/live-migration/phase.ts';
-import { withInitialRecords } from '../lib/initial-records.ts';
-import { withRewrittenEffects } from '../lib/rewritten-effects.ts';
 import { planOf, rowsOf, servers, storeOf } from './projection.ts';
 import { meddle, put } from './workload.ts';
 

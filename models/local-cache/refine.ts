@@ -3,19 +3,20 @@ import {
   apply,
   type Effect,
   type Event,
+  fire,
   input,
   type NodeId,
   type Protocol,
   type RefineScopeDefinition,
   timeOf,
   type World,
+  withManualTimers,
+  withoutEffects,
   withSetup,
 } from 'lockstep/model';
 import { localCache } from '../../impl/local-cache/local-cache.ts';
 import type { Message, Operation } from '../../impl/local-cache/message.ts';
 import type { CacheSettings, Tuning } from '../../impl/local-cache/options.ts';
-import { fire, withManualTimers } from '../lib/manual-timers.ts';
-import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { processIn, trafficOf, writesElsewhere } from './mapping.ts';
 import { database, replayed, watched } from './scopes.ts';
 

@@ -2,14 +2,13 @@
  * Quiescence, for random histories only: an idle Raft group stops its timers until the next request, as a range of CockroachDB
  * does. Without it a history never comes to rest, and most of its events are heartbeats. To Raft this is a timer that fires late.
  */
-import type { Effect, Envelope, Step, Time } from 'lockstep/model';
+import { type Effect, type Envelope, type Step, type Time, withoutEffects } from 'lockstep/model';
 import { setTimer } from '../../impl/lib/effects.ts';
 import type { Leader } from '../../impl/newsql/leader.ts';
 import type { Replicate } from '../../impl/newsql/newsql.ts';
 import type { ShardState } from '../../impl/newsql/shard-state.ts';
 import { embeddedServer, type Hosted, replicaOf } from '../../impl/raft/embedded-server.ts';
 import { electionTicks, lastIndex, resetElectionTimer } from '../../impl/raft/server.ts';
-import { withoutEffects } from '../lib/rewritten-effects.ts';
 
 /** No group is quiescent before this time. After it, a synchronized leader stops polling the time servers. */
 const restTicks = 150;

@@ -2,11 +2,20 @@
  * The scopes of exhaustive refinement, against specs/newsql/MCNewSqlRefine.tla. Each has one or two transactions. Messages are
  * lost, duplicated and reordered, callers give up, and leaders time out.
  */
-import { callsOf, type Event, giveUp, isFree, timeOf, type World, withSetup } from 'lockstep/model';
+import {
+  callsOf,
+  type Event,
+  fire,
+  giveUp,
+  isFree,
+  timeOf,
+  type World,
+  withManualTimers,
+  withSetup,
+} from 'lockstep/model';
 import type { Client } from '../../impl/newsql/client.ts';
 import { commitWaitTimer } from '../../impl/newsql/coordinator.ts';
 import type { Replicate } from '../../impl/newsql/newsql.ts';
-import { fire, withManualTimers } from '../lib/manual-timers.ts';
 import { read, write } from '../lib/transactions/moves.ts';
 import { idealLog } from './ideal-log.ts';
 import { type Layout, leadersIn, observed, replayed, shardsOf } from './layout.ts';

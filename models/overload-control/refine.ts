@@ -1,6 +1,5 @@
 /** The small scopes in which the code and LoadShedding.tla are compared exhaustively. */
-import type { Protocol, RefineScopeDefinition } from 'lockstep/model';
-import { withoutTimers } from '../lib/rewritten-effects.ts';
+import { type Protocol, type RefineScopeDefinition, withoutTimers } from 'lockstep/model';
 import { clusterOf, link, type Setup, smallest, stagesWith } from './scopes.ts';
 import { oneRequestEach } from './workload.ts';
 

@@ -6,6 +6,8 @@ import {
   type Protocol,
   type RefineScopeDefinition,
   type World,
+  withInitialRecords,
+  withRewrittenEffects,
 } from 'lockstep/model';
 import { send } from '../../impl/lib/effects.ts';
 import { keyName, type ServerRecord } from '../../impl/range-partitioning/message.ts';
@@ -14,8 +16,6 @@ import {
   rangePartitioning,
 } from '../../impl/range-partitioning/range-partitioning.ts';
 import type { ShardMap } from '../../impl/range-partitioning/shard-map.ts';
-import { withInitialRecords } from '../lib/initial-records.ts';
-import { withRewrittenEffects } from '../lib/rewritten-effects.ts';
 import { mapsOf, service, x } from './projection.ts';
 import { splitMergeMapping } from './split-merge-mapping.ts';
 import { merge, move, put, split } from './workload.ts';

@@ -1,7 +1,6 @@
 /** The HTTP API of `lockstep run rate-limiter --listen`: one endpoint for each algorithm, which answers 200 or 429. */
-import type { HttpRoute, ListenScope, NodeId } from 'lockstep/model';
+import { type HttpRoute, type ListenScope, type NodeId, withScaledTimers } from 'lockstep/model';
 import type { Answer, Setting, Take } from '../../impl/rate-limiter/message.ts';
-import { withScaledTimers } from '../lib/rewritten-effects.ts';
 import { clusterOf, replayed } from './scopes.ts';
 
 /** The limiters count in quarters of a second. This is their tick in those of the runtime. */

@@ -2,12 +2,14 @@
 import {
   type Effect,
   type Event,
+  fire,
   input,
   nodeNames,
   type Protocol,
   type RefineScopeDefinition,
   type Step,
   type World,
+  withManualTimers,
 } from 'lockstep/model';
 import { ownersOnRing, ringOf } from '../../impl/consistent-hashing/ring.ts';
 import type { Collector } from '../../impl/trace-sampling/collector.ts';
@@ -25,7 +27,6 @@ import {
 } from '../../impl/trace-sampling/message.ts';
 import type { Tracer } from '../../impl/trace-sampling/spans.ts';
 import { placesEach } from '../../impl/trace-sampling/trace-sampling.ts';
-import { fire, withManualTimers } from '../lib/manual-timers.ts';
 import { contextMapping, namesIn } from './context-mapping.ts';
 import { traceIdFor, traceparentOf, workOf } from './requests.ts';
 import { clusterOf, fixed, type Setting } from './settings.ts';

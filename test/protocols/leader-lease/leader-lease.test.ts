@@ -1,5 +1,6 @@
 /** What the model does not reach: options, odd names, and replicas that are added to a store. Also the limit of the guarantee. */
 import { expect, test } from 'vitest';
+import { withInitialRecords } from '../../../harness/conformance/wrappers/initial-records.ts';
 import {
   arrive,
   crash,
@@ -18,7 +19,6 @@ import { model } from '../../../models/leader-lease/model.ts';
 import { clients, nodes, replicas, smallRaft } from '../../../models/leader-lease/settings.ts';
 import { oneLeader } from '../../../models/leader-lease/steady-clocks.ts';
 import { acquire, read, release, write } from '../../../models/leader-lease/workload.ts';
-import { withInitialRecords } from '../../../models/lib/initial-records.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { brokenByChance } from '../../generated-history.ts';
 import { expectRefusedOptions } from '../refused-options.ts';

@@ -1,6 +1,6 @@
 /** Wrappers that change the effects of a program: to leave out messages or timers in a scope, or to change the length of a tick. */
-import type { Effect, NodeId, Protocol, Step, Time } from 'lockstep/model';
-import { timerParts } from '../../impl/lib/timer-name.ts';
+import type { Effect, NodeId, Protocol, Step, Time } from '../../../impl/protocol.ts';
+import { timerKind } from '../common-properties.ts';
 
 type AnyProgram = ReturnType<Protocol['program']>;
 type AnyStep = Step<unknown> | undefined;
@@ -49,7 +49,7 @@ export function withoutTimers(
   isRemoved: (kind: string, node: NodeId) => boolean,
 ): Protocol {
   return withRewrittenEffects(protocol, (effect, node) =>
-    effect.kind === 'setTimer' && isRemoved(timerParts(effect.timer)[0], node) ? [] : [effect],
+    effect.kind === 'setTimer' && isRemoved(timerKind(effect.timer), node) ? [] : [effect],
   );
 }
 

@@ -1,5 +1,5 @@
 /** For exhaustive scopes that start with data, and so need no client to write it. */
-import type { NodeId, Protocol } from 'lockstep/model';
+import type { NodeId, Protocol } from '../../../impl/protocol.ts';
 
 /** The protocol in which these nodes start as if their disks already had these records. Their disks are not compacted. */
 export function withInitialRecords(

@@ -1,0 +1,64 @@
+/**
+ * One leader at a time: the check finds two leaders where clocks were steady, and reports nothing where a process paused. Without
+ * that exception the condition is more than leases can guarantee, and a generated history shows it.
+ */
+import { expect, test } from 'vitest';
+import { arrive, loseAll } from '../../../harness/conformance/moves.ts';
+import type { Move } from '../../../harness/conformance/scenario.ts';
+import { createWorld } from '../../../harness/simulation/start.ts';
+import { leaderLease } from '../../../impl/leader-lease/leader-lease.ts';
+import type { Protocol } from '../../../impl/protocol.ts';
+import { mapping } from '../../../models/leader-lease/mapping.ts';
+import { model } from '../../../models/leader-lease/model.ts';
+import { leaseEnds } from '../../../models/leader-lease/moves.ts';
+import { leadersOf, oneLeader } from '../../../models/leader-lease/steady-clocks.ts';
+import { acquire } from '../../../models/leader-lease/workload.ts';
+import { brokenByChance } from '../../generated-history.ts';
+import { PlainStage } from '../../stage.ts';
+
+const nodes = { store: 'store', storage: 'storage', clients: ['alice', 'bob'] };
+const honest = leaderLease(nodes);
+/** More than leases can promise. */
+const whateverClocksDo = oneLeader(Number.POSITIVE_INFINITY);
+/** The store gives each lease for half the time that its clients count with. */
+const tooShort: Protocol = {
+  ...honest,
+  program: (node) =>
+    (node === 'store' ? leaderLease({ ...nodes, beats: 1 }) : honest).program(node),
+};
+
+/** Alice leads for a beat. Her renewal is lost, and the store gives the lease to Bob. */
+function takeover(protocol: Protocol): PlainStage {
+  const stage = new PlainStage(createWorld(protocol, { strict: true }), mapping);
+  const play = (...moves: readonly Move[]) => {
+    for (const move of moves) for (const event of move(stage.world)) stage.take(event);
+  };
+  const lead = (client: string) => {
+    stage.take(acquire(client));
+    play(...arrive('Look', 'Free', 'Claim', 'Granted'));
+  };
+  lead('alice');
+  stage.take({ type: 'timer', node: 'alice', timer: 'beat jobs' });
+  play(loseAll);
+  stage.take(leaseEnds);
+  lead('bob');
+  expect(leadersOf(stage.world, 'jobs')).toEqual(['alice', 'bob']);
+  return stage;
+}
+
+test('two leaders are no violation if the clock of the first one was too slow', () => {
+  expect(oneLeader().judge(takeover(honest)).verdict).toBe('ok');
+  expect(whateverClocksDo.judge(takeover(honest)).verdict).toBe('violation');
+});
+
+test('two leaders are a violation if no clock can be blamed', () => {
+  expect(oneLeader().judge(takeover(tooShort))).toEqual({
+    verdict: 'violation',
+    broken: 'mutual exclusion',
+    words: 'alice and bob both lead "jobs"',
+  });
+});
+
+test('with arbitrary clocks there can be two leaders: a generated history shows it', () => {
+  expect(brokenByChance(model.replay, whateverClocksDo)).toBe('mutual exclusion');
+});

@@ -8,14 +8,14 @@ import type { Move } from '../../../harness/conformance/scenario.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { leaderLease } from '../../../impl/leader-lease/leader-lease.ts';
 import type { Protocol } from '../../../impl/protocol.ts';
-import { mapping } from '../../../models/leader-lease/mapping.ts';
+import { jobs, mapping } from '../../../models/leader-lease/mapping.ts';
 import { model } from '../../../models/leader-lease/model.ts';
-import { leaseEnds } from '../../../models/leader-lease/moves.ts';
 import { leadersOf, oneLeader } from '../../../models/leader-lease/steady-clocks.ts';
 import { acquire } from '../../../models/leader-lease/workload.ts';
 import { brokenByChance } from '../../generated-history.ts';
 import { PlainStage } from '../../stage.ts';
 
+const leaseEnds = { type: 'timer', node: 'store', timer: jobs } as const;
 const nodes = { store: 'store', storage: 'storage', clients: ['alice', 'bob'] };
 const honest = leaderLease(nodes);
 /** More than leases can promise. */

@@ -71,7 +71,7 @@ export const mapping = spec.mapping({
   },
 });
 
-/** Without a simulated clock all nodes have the same time, because no timer fires (models/lib/manual-timers.ts). */
+/** Without a simulated clock all nodes have the same time, because no timer fires (`withManualTimers`). */
 export function realTime(world: World): number {
   return world.clock?.now ?? timeOf(world, 't1').wall;
 }

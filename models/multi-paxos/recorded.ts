@@ -16,7 +16,7 @@ export const recorded = {
   },
   mutants: {
     "a new leader ignores the reported votes": 9,
-    "a new leader takes any reported vote, not that of the highest ballot": "fuzz",
+    "a new leader takes any reported vote, not that of the highest ballot": "of two votes in one slot, a new leader keeps that of the higher ballot",
     "an acceptor accepts below its promise": 11,
     "a follower applies its own vote of an older ballot": 12,
     "a new leader does not learn the chosen prefix": 9,

@@ -43,5 +43,6 @@ test.runIf(isWhole).each(models)('$name: patches use only names that exist', asy
 test.each(models)('$name: the scenarios that hints name are there', ({ mutants, scenarios }) => {
   const names = scenarios?.map(({ name }) => name) ?? [];
   const hints = mutants.map(({ shownBy }) => shownBy).filter((hint) => typeof hint === 'string');
-  for (const hint of hints) expect(['refine', 'soak', ...names]).toContain(hint);
+  for (const hint of hints) expect(['refine', 'soak', 'fuzz', ...names]).toContain(hint);
+  expect(names).toEqual(expect.arrayContaining(mutants.flatMap((one) => one.demonstration ?? [])));
 });

@@ -5,6 +5,7 @@ import { withSetup } from 'lockstep/model';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Ticks } from '../../impl/message-broker/message.ts';
 import { messageBroker } from '../../impl/message-broker/message-broker.ts';
+import { withoutDefaults } from '../lib/documented-defaults.ts';
 
 type Pair = readonly [string, string];
 
@@ -86,7 +87,7 @@ export function protocolFor(cluster: Cluster, numbersAtOnce = 2): Protocol {
     receivesMax,
     quota,
     weights: new Map([[cluster.tenants[0], cluster.weight]]),
-    ticks: cluster.ticks,
+    ticks: withoutDefaults(cluster.ticks, documentedTicks),
     producers,
     consumers: new Map(uses === 'topics' ? [] : consumers),
     members: membersOf(cluster),

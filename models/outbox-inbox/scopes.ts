@@ -2,6 +2,7 @@
 import { type Effect, nodeNames, type Protocol, type Step, withSetup } from 'lockstep/model';
 import type { Options, Ticks } from '../../impl/outbox-inbox/message.ts';
 import { outboxInbox, type Parties } from '../../impl/outbox-inbox/outbox-inbox.ts';
+import { withoutDefaults } from '../lib/documented-defaults.ts';
 
 export interface Cluster extends Options {
   readonly ticks: Ticks;
@@ -26,7 +27,8 @@ export function protocolFor(cluster: Cluster, more: Partial<Parties> = {}): Prot
   const { relays, orders: _, ...options } = cluster;
   const servers = { shop: 'shop', broker: 'broker', warehouse: 'warehouse' };
   const parties = { ...servers, relays: nodeNames('relay', relays), clients, ...more };
-  return withSetup(outboxInbox({ ...options, ...parties }), cluster);
+  const ticks = withoutDefaults(cluster.ticks, documented.ticks);
+  return withSetup(outboxInbox({ ...options, ticks, ...parties }), cluster);
 }
 
 export const replayed = protocolFor(fixed);

@@ -1,5 +1,11 @@
 /** The model of two-phase commit: configurations, scopes, and the required evidence. */
-import { defineModel, type NodeId, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
+import {
+  defineModel,
+  durableBeforeSent,
+  type NodeId,
+  type RefineScopeDefinition,
+  usualFaults,
+} from 'lockstep/model';
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
 import { brokenConfigs } from '../lib/broken-configs.ts';
@@ -132,6 +138,7 @@ export const model = defineModel({
     compared('ReaderLarge', refinedReader, ['rm2', 'tm']),
     { ...compared('ThreeLarge', refinedThree), worldsMax: 400_000 },
   ],
+  stepProperties: [durableBeforeSent()],
   messageChecks: {},
   fairness: {
     waived: {

@@ -10,9 +10,12 @@ import {
 } from './described.ts';
 import { serve } from './serve.ts';
 
-const names = models
+const selected = models
   .filter(({ run }) => run?.listen?.adapter.type === 'http')
   .map(({ name }) => name);
+
+/** `ONLY` may select no protocol with an HTTP adapter. */
+const names = selected.length > 0 ? selected : ['http'];
 
 /** The request that an operation's examples describe. */
 function exampleOf(

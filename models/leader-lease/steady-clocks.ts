@@ -38,7 +38,7 @@ function locksOf({ history }: World): readonly string[] {
   return [...new Set(history.map(({ operation }) => (operation as Operation).lock))];
 }
 
-function leadersOf(world: World, lock: string): readonly string[] {
+export function leadersOf(world: World, lock: string): readonly string[] {
   return world.protocol.clients.filter((client) => sessionOf(world, client, lock)?.leads === true);
 }
 

@@ -36,6 +36,21 @@ export const atLeastOnce: Condition = {
     verdictOf(notStoredOnce(world) ?? reordered(world) ?? queueProblem(world) ?? skipped(world)),
 };
 
+/** The next stronger condition, which no broker can guarantee by itself. */
+export const exactlyOnce: Condition = {
+  name: 'exactly once',
+  judge({ world }) {
+    const work = [
+      ...processedIn(world).map(({ body }) => body),
+      ...[...membersOf(clusterOf(world))].flatMap(([member, group]) =>
+        consumedBy(world, member).map(({ body }) => `${body} (${group})`),
+      ),
+    ];
+    const twice = work.find((body, index) => work.indexOf(body) < index);
+    return verdictOf(twice ? ['at most once', `'${twice}' was processed twice`] : undefined);
+  },
+};
+
 function verdictOf(problem: Problem): ReturnType<Condition['judge']> {
   if (problem === undefined) return { verdict: 'ok' };
   const [broken, words] = problem;

@@ -25,8 +25,15 @@ export const exactlyOnce: Condition = {
       confirmedAndGone(world) ??
         madeTwice(world) ??
         notAPrefix(world) ??
-        overtaken(world.history, changesOf(world, 'shop')),
+        overtaken(world.history, changesOf(world, 'shop'), (one, other) => one === other),
     ),
+};
+
+/** The next stronger condition: the second database makes all changes in the order in which clients made them. */
+export const exactlyOnceInOneOrder: Condition = {
+  name: 'exactly once, in one order',
+  judge: ({ world }) =>
+    verdictOf(overtaken(world.history, changesOf(world, 'warehouse'), () => true)),
 };
 
 function verdictOf(problem: Problem): ReturnType<Condition['judge']> {
@@ -73,8 +80,12 @@ function notAPrefix(world: World): Problem {
   return undefined;
 }
 
-/** Of two changes of an order, the one that was confirmed before the other was requested comes first. */
-function overtaken(history: readonly RecordedOperation[], made: readonly OrderEvent[]): Problem {
+/** Of two changes the one that was confirmed before the other was requested comes first. */
+function overtaken(
+  history: readonly RecordedOperation[],
+  made: readonly OrderEvent[],
+  matters: (order: string, other: string) => boolean,
+): Problem {
   const turns = new Map(made.map(({ value }, turn) => [value, turn]));
   const turnOf = (entry: RecordedOperation) => turns.get(changeOf(entry).value) ?? Infinity;
   for (const later of history) {
@@ -82,7 +93,7 @@ function overtaken(history: readonly RecordedOperation[], made: readonly OrderEv
       (entry) =>
         (entry.return ?? Infinity) < later.invoke &&
         turnOf(entry) > turnOf(later) &&
-        changeOf(entry).order === changeOf(later).order,
+        matters(changeOf(entry).order, changeOf(later).order),
     );
     if (earlier === undefined) continue;
     const [late, early] = [later, earlier].map((entry) => changeOf(entry).value);

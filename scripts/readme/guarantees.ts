@@ -15,7 +15,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     http: 'A request changes a resource at most once, and conditional requests prevent lost updates.',
     'schema-evolution':
       'Queries stay correct while servers run adjacent schema versions, and an unfinished change can be rolled back.',
-    'idempotency-keys': 'A retried request takes effect at most once, and gets the same response until its key expires.',
+    'idempotency-keys':
+      'A retried request takes effect at most once, and gets the same response until its key expires.',
     'link-abstractions':
       'Over a fair-loss network, each message is delivered exactly once, and none can be forged.',
     'failure-detector':

@@ -36,7 +36,7 @@ export function withSetup<P extends Protocol>(protocol: P, setup: unknown): P {
 /**
  * The value that `withSetup` attached to the protocol of a world or of a soak's view.
  *
- * @throws TypeError if there is none.
+ * @throws TypeError if the protocol has no setup.
  */
 export function setupOf<Setup>({ protocol }: { readonly protocol: Protocol }): Setup {
   if (setupKey in protocol) return protocol[setupKey] as Setup;

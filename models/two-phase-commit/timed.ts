@@ -1,4 +1,4 @@
-/** The time limits of two-phase commit: whoever waits for an answer asks again. */
+/** The time limits of two-phase commit: a node retransmits until it gets a response. */
 import { type Effect, within } from 'lockstep/model';
 import type { Coordinator } from '../../impl/two-phase-commit/coordinator.ts';
 import type { Participant } from '../../impl/two-phase-commit/participant.ts';

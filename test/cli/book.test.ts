@@ -32,10 +32,12 @@ test('there is a row for every chapter and section, in order', () => {
   expect(sections).toEqual(expect.arrayContaining(models.flatMap(({ book = [] }) => book)));
 });
 
-test('every row has a link or says that there is nothing to verify, and has further reading', () => {
+test('every row has a link or says that there is nothing to verify, and links its further reading', () => {
   const incomplete = rows.filter(
     ({ title, covered, reading }) =>
-      !/\]\(|^ Nothing to verify: \w/.test(covered) || title.trim() === '' || reading.trim() === '',
+      !/\]\(|^ Nothing to verify: \w/.test(covered) ||
+      title.trim() === '' ||
+      reading.split(';').some((source) => !source.includes('](http')),
   );
   expect(incomplete).toEqual([]);
 });

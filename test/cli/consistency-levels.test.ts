@@ -8,17 +8,41 @@ import { root } from '../../scripts/repository.ts';
 
 const page = readFileSync(join(root, 'docs/consistency-levels.md'), 'utf8');
 const row = (...cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+const link = /\[([^\]]+)\]\(http[^)]+\)/g;
+
+/** The cells of the table with this header, without backticks. */
+function rowsUnder(header: string): readonly (readonly string[])[] {
+  const lines = page.slice(page.indexOf(header)).split('\n\n')[0]!.split('\n').slice(2);
+  return lines.map((line) => line.replaceAll('`', '').slice(2, -2).split(' | '));
+}
 
 describe('docs/consistency-levels.md', () => {
-  it('has every level and every anomaly without a suffix as the checkers have them', () => {
+  it('has every level as the checkers have it', () => {
+    const text = page.replace(link, '$1');
     for (const [name, { promise, source }] of [
       ...Object.entries(transactionalLevels),
       ...Object.entries(registerLevels),
     ])
-      expect(page).toContain(row(`\`${name}\``, promise, source));
-    for (const [name, { meaning, forbiddenBy }] of Object.entries(anomalies))
-      if (!/-(realtime|process)$/.test(name))
-        expect(page).toContain(row(`\`${name}\``, meaning, forbiddenBy.join(', ')));
+      expect(text).toContain(row(`\`${name}\``, promise, source));
+  });
+
+  it('links every source', () => {
+    expect(page.replace(link, '').match(/.*\b(19|20)\d\d\b.*/g)).toBeNull();
+  });
+
+  it('has exactly the anomalies of the checkers', () => {
+    const plain = rowsUnder(row('anomaly', 'meaning', 'weakest level that forbids it'));
+    const suffixed = rowsUnder(row('cycle', '`-process`', '`-realtime`')).flatMap(
+      ([name, session, realTime]) => [
+        [`${name}-process`, expect.stringContaining(`${name}, with session order`), session],
+        [`${name}-realtime`, expect.stringContaining(`${name}, with real-time order`), realTime],
+      ],
+    );
+    const listed = [...plain, ...suffixed].map(([name, meaning, levels]) => [
+      name,
+      { meaning, forbiddenBy: levels.split(', ') },
+    ]);
+    expect(anomalies).toEqual(Object.fromEntries(listed));
   });
 
   it('maps the names of databases to levels that exist', () => {

@@ -119,6 +119,17 @@ test('every link leads to a file, and to a heading if it names one', () => {
   expect(broken).toEqual([]);
 });
 
+test('every row of a table has as many cells as its header', () => {
+  const cellsOf = (line: string) => line.split(/(?<!\\)\|/).length;
+  const ragged = pages.flatMap((page) =>
+    (readFileSync(join(root, page), 'utf8').match(/^\|.*(\n\|.*)+/gm) ?? []).flatMap((table) => {
+      const [header = '', ...rows] = table.split('\n');
+      return rows.filter((row) => cellsOf(row) !== cellsOf(header)).map((row) => `${page}: ${row}`);
+    }),
+  );
+  expect(ragged).toEqual([]);
+});
+
 test('the files that the pages for contributors name exist', () => {
   const missing = contributorPages.flatMap((page) => {
     const text = readFileSync(join(root, page), 'utf8');

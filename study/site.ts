@@ -18,6 +18,7 @@ import { ideas } from './page/ideas.ts';
 import { type Rendered, renderReadme } from './page/markdown.ts';
 import { protocolPage } from './page/protocol-page.ts';
 import { searchDocuments } from './page/search-index.ts';
+import { lockData } from './page/tla-guide.ts';
 import { slugOf } from './player/words.ts';
 
 export interface StudyModel extends Model {
@@ -106,6 +107,7 @@ export function writePages<M extends StudyModel>(
     write(`${guide.name}.html`, guide.page);
     documents.push(...guide.documents);
   }
+  write('tla.js', dataScript('data', version, lockData));
   write('search-index.js', dataScript('search', version, documents));
   write('index.html', frontPage(entries, guides, lessons));
   return written;

@@ -1,4 +1,5 @@
 /** What a model may add for the study site: a picture of the state, short labels, and charts. No check reads them. */
+import type { Applied } from '../simulation/apply.ts';
 import type { RecordedOperation, World } from '../simulation/world.ts';
 
 /** A small box with a short text. */
@@ -70,6 +71,10 @@ export interface Chart {
   readonly parameters: Readonly<Record<string, ChartParameter>>;
   /** The series by name, for a value of each parameter. */
   compute(values: Readonly<Record<string, number>>): Readonly<Record<string, readonly number[]>>;
+  /** Drawn beside the series, for the same values. */
+  picture?(
+    values: Readonly<Record<string, number>>,
+  ): readonly Exclude<Widget, { kind: 'series' }>[];
 }
 
 /**
@@ -84,6 +89,8 @@ export interface Lesson {
   /** Draws any world of any scope and setting, in which nodes may be down. */
   readonly picture?: (world: World) => readonly Widget[];
   readonly charts?: readonly Chart[];
+  /** What a step adds to each cost, such as `Requests at the origin`. A higher total than the correct code's is a bug's harm. */
+  readonly costs?: Readonly<Record<string, (step: Applied) => number | boolean>>;
   /** The upper of the cluster's two rows. Default: each node is drawn opposite its peers. */
   readonly upperNodes?: readonly string[];
   /** A short label for a message, given the world in which it has just been sent. Default: its type. */

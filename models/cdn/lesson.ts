@@ -100,6 +100,9 @@ export const lesson: Lesson = {
         : []),
     ];
   },
+  costs: {
+    'Requests at the origin': ({ event, node }) => event.type === 'deliver' && node === origin,
+  },
   upperNodes: ['alice', 'carol', 'bob', origin],
   messageText: (message: Message) =>
     message.type === 'Request'

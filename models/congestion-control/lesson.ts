@@ -1,5 +1,5 @@
 /** The picture of congestion control for the study site: the congestion windows over time, each sender's packets, and the queue. */
-import type { Lesson } from 'lockstep/model';
+import type { Lesson, World } from 'lockstep/model';
 import type { Client } from '../../impl/congestion-control/client.ts';
 import type { Gateway } from '../../impl/congestion-control/queue.ts';
 import type { Flow } from '../../impl/congestion-control/sender.ts';
@@ -20,6 +20,9 @@ function spansOf({ acked, sent, written }: Flow) {
   return spans.filter(({ from, to }) => to > from);
 }
 
+const queueOf = ({ nodes }: Pick<World, 'nodes'>) =>
+  (nodes.get('gateway')?.state as Gateway | undefined)?.queue;
+
 export const lesson: Lesson = {
   picture({ nodes, protocol }) {
     const flows = protocol.clients.map((name) => ({
@@ -35,7 +38,7 @@ export const lesson: Lesson = {
       note: flow ? phaseOf(flow) : 'down',
       spans: flow ? spansOf(flow) : [],
     }));
-    const queue = (nodes.get('gateway')?.state as Gateway | undefined)?.queue;
+    const queue = queueOf({ nodes });
     const cells = (queue ?? []).map(({ sender, number, marked }) => ({
       text: marked ? `${number} ECN` : `${number}`,
       group: sender,
@@ -49,6 +52,12 @@ export const lesson: Lesson = {
         rows: [{ label: 'gateway', ...(!queue && { note: 'down' }), cells }],
       },
     ];
+  },
+  costs: {
+    'Packets that the full queue drops': ({ event, node, before, after }) =>
+      event.type === 'deliver' &&
+      node === 'gateway' &&
+      queueOf(after)?.length === queueOf(before)?.length,
   },
   charts: [windowsChart],
 };

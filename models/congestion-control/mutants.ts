@@ -28,6 +28,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'If a retransmission is lost too, the transfer hangs for ever.',
     code: [patch(client, 'clientProgram', 'return withTimer(', 'return ((step) => step)(')],
     spec: brokenSpec('MCCongestionControlBrokenNoTimer.cfg', 'AvoidsCollapseProp'),
+    demonstration: 'the loss of the last packet needs a timeout',
   },
   {
     name: 'a timeout does not reduce the window',

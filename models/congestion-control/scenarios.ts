@@ -3,6 +3,7 @@ import {
   arrive,
   type FinishedRun,
   lose,
+  type Move,
   type Moves,
   type Scenario,
   scenario,
@@ -26,6 +27,10 @@ const trip = (client = 'alice'): Moves => [...pass(client), ...answer(client)];
 
 const lost = lose('Packet alice gateway');
 
+/** The packets in flight reach the queue before it forwards any. */
+const burst: Move = ({ network }) =>
+  network.inFlight.map((message) => ({ type: 'deliver', message }));
+
 /** 26 packets. */
 const text = 'abcdefghijklmnopqrstuvwxyz'.repeat(2);
 
@@ -45,13 +50,14 @@ export const scenarios: readonly Scenario[] = [
   scenario('a timeout restarts slow start with one packet')
     .from('Jacobson, Congestion Avoidance and Control, 1988')
     .play(transfer('alice', text), trip(), times(3, lost), timer('alice', 'retry'))
+    .play(burst, transfer('bob', 'abcd'), burst)
     .expect(windowOf, '1'),
   scenario('the loss of the last packet needs a timeout')
     .from('RFC 6298, section 5')
-    .play(transfer('alice', 'abcd'), trip(), lost, timer('alice', 'retry'), trip())
+    .play(transfer('alice', 'abcd'), trip(), times(2, [...lost, timer('alice', 'retry')]), trip())
     .expect(outcomeOf, 'ok'),
   scenario('short transfers do not open the window')
     .from('RFC 9002, section 7.8')
-    .play(times(3, [transfer('alice', 'a'), ...trip()]))
+    .play(times(3, [transfer('alice', 'a'), ...trip()]), transfer('alice', text), burst)
     .expect(windowOf, '2'),
 ];

@@ -111,8 +111,17 @@ function picture(world: World): readonly Widget[] {
   ];
 }
 
+const needlessMoves = (world: World): number =>
+  serversOf(world)
+    .flatMap((name) => placed(world, name))
+    .filter(({ tone }) => tone === 'bad').length;
+
 export const lesson: Lesson = {
   picture,
+  costs: {
+    'Keys that move between old servers': ({ before, after }) =>
+      needlessMoves(after) - needlessMoves(before),
+  },
   upperNodes: ['alice', 'bob', 'carol', service],
   operationText,
 };

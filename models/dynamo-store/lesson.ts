@@ -4,6 +4,7 @@ import type { Entry, Found } from '../../impl/dynamo-store/entry.ts';
 import type { Listing, Message, Operation } from '../../impl/dynamo-store/message.ts';
 import { type Drawn, nodesWith, operationText, rowOf, withOutput } from '../lib/picture.ts';
 import { entriesIn, type NodeState, rangesIn, spareIn } from './layout.ts';
+import { ringChart } from './ring-chart.ts';
 
 const textOf = (value: unknown): string => `${value ?? 'deleted'}`.slice(0, 20);
 
@@ -77,6 +78,7 @@ export const lesson: Lesson = {
       quorumsOf(world),
     ];
   },
+  charts: [ringChart],
   upperNodes: ['alice', 'bob', 'carol'],
   messageText: replyText,
   contradicts(later, earlier) {

@@ -2,7 +2,7 @@
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Observer } from '../../impl/failure-detector/heartbeat-detector.ts';
 import type { Detector } from '../../impl/failure-detector/membership.ts';
-import type { Status } from '../../impl/failure-detector/message.ts';
+import type { Claim, Status } from '../../impl/failure-detector/message.ts';
 import { nodesWith, rowOf } from '../lib/picture.ts';
 
 const tones = { alive: 'solid', suspect: 'pending', dead: 'bad', left: 'faint' } as const;
@@ -35,4 +35,10 @@ function picture(world: World): readonly Widget[] {
   return [{ kind: 'table', title: 'Status and incarnation of each node', columns, rows }];
 }
 
-export const lesson: Lesson = { picture };
+function outputText(output: readonly Claim[] | null): string | undefined {
+  if (!Array.isArray(output)) return undefined;
+  const others = output.filter(({ status }) => status !== 'alive');
+  return others.map(({ node, status }) => `${node} ${status}`).join(', ') || 'all alive';
+}
+
+export const lesson: Lesson = { picture, outputText };

@@ -43,7 +43,7 @@ export const mutants: readonly Mutant[] = [
         membership,
         'isNewer',
         'rankOf(claim.status) > rankOf(old.status)',
-        'claim.status !== old.status',
+        "(old.status === 'dead' && claim.status === 'alive') || rankOf(claim.status) > rankOf(old.status)",
       ),
     ],
     spec: brokenSpec('MCSwimBrokenStaleAlive.cfg', 'StatusMonotoneProp'),

@@ -44,7 +44,11 @@ export const lesson: Lesson = {
         columns: ['epoch', 'all up to', 'early'],
         rows: tables,
       },
-      { kind: 'log', title: 'Delivered messages', rows: deliveries },
+      {
+        kind: 'nodes',
+        title: 'A node shows the messages that it has delivered.',
+        rows: deliveries,
+      },
     ];
   },
 };

@@ -6,6 +6,7 @@ import {
   type FinishedRun,
   heal,
   lose,
+  type Move,
   type Moves,
   type Scenario,
   scenario,
@@ -40,6 +41,9 @@ const deliver = work('orchestrator', 'share', 'switch', 'h1', 'h2', 'h3', 'alice
 const tick = timer('orchestrator', 'beat');
 const beat: Moves = [tick, deliver];
 const upgrade = (host: string): Moves => [...beat, timer(host, 'install'), deliver];
+/** Every host that is installing a version finishes. */
+const installs: Move = ({ nodes }) =>
+  [...nodes].flatMap(([node, { timers }]) => (timers.has('install') ? timer(node, 'install') : []));
 const phaseEnds: Moves = [timer('orchestrator', 'phase'), deliver];
 const firstWave: Moves = [release('fine'), ...upgrade('h1'), ...beat, ...phaseEnds, ...beat];
 const served = (host: string, user = 'alice'): Moves => [
@@ -79,7 +83,8 @@ export const scenarios: readonly Scenario[] = [
   scenario('missing health data causes a rollback')
     .from(liguori)
     .play(release('v fails at h1'), beat, timer('h1', 'install'), arrive('Obeyed'))
-    .play(cut(['h1'], ['orchestrator']), beat, phaseEnds, beat, beat, phaseEnds, heal)
+    .play(cut(['h1'], ['orchestrator']), beat, installs, phaseEnds, beat, beat, installs)
+    .play(phaseEnds, heal)
     .settle()
     .expect(versions, 'steady, v0 v0 v0'),
   scenario('a flag that changes during a request does not split the page')

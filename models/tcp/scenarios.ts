@@ -71,7 +71,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('an old duplicate SYN opens no connection')
     .from('RFC 9293, figure 8')
     .play(aliceConnects, copy('Syn alice'), arrive('Syn alice', 'Reset bob'))
-    .play(bobListens, arrive('Syn alice', 'SynAck bob', 'Reset alice'), aliceConnects, handshake)
+    .play(bobListens, arrive('Syn alice', 'SynAck bob', 'Reset alice'), aliceConnects, exchange)
     .check(lastResults('alice connect: reset', ...both)),
   scenario('TIME-WAIT answers a retransmitted FIN')
     .from('RFC 9293, section 3.6')

@@ -1,10 +1,10 @@
-/** Makes the README's figures live: its runs, its charts and its commands. Each starts when the reader comes near it. */
+/** Makes the README's figures live: its runs, charts, commands and switches. Each starts when the reader comes near it. */
 import { markup } from '../../harness/conformance/report/markup.ts';
 import { chartView, slidersView } from '../page/chart-view.ts';
 import { figureOf } from '../player/figure.ts';
 import type { Play } from '../player/player.ts';
 import { writeAddress } from './address.ts';
-import { showChecks } from './checks.ts';
+import { clearChecks, showChecks } from './checks.ts';
 import { all, fill, one } from './dom.ts';
 import { showFigure } from './figure.ts';
 import { protocolBugs, protocolData, protocolPlayer } from './protocol.ts';
@@ -27,6 +27,24 @@ export function startLesson(): void {
     button.disabled = false;
     button.onclick = async () =>
       showChecks(one('.checks', figure), await protocolData(), { configs });
+  }
+  for (const figure of all('figure.switches')) startSwitches(figure);
+}
+
+/** A configuration lacks one rule, so only one switch is off at a time. */
+function startSwitches(figure: HTMLElement): void {
+  const switches = all<HTMLInputElement>('[role=switch]', figure);
+  for (const input of switches) {
+    input.disabled = false;
+    input.onchange = async () => {
+      for (const other of switches) if (other !== input) other.checked = true;
+      const data = await protocolData();
+      for (const place of all('.checks', figure)) clearChecks(place);
+      if (input.checked) return;
+      const rule = input.closest('.rule') as HTMLElement;
+      rule.scrollIntoView({ block: 'nearest' });
+      await showChecks(one('.checks', rule), data, { configs: [input.value] });
+    };
   }
 }
 
@@ -65,9 +83,9 @@ async function startChart(figure: HTMLElement): Promise<void> {
   if (chart === undefined) return;
   figure.insertAdjacentHTML(
     'beforeend',
-    markup`<div class="plots"></div>${slidersView(chart)}`.text,
+    markup`<div class="drawn"></div>${slidersView(chart)}`.text,
   );
-  const [plots, form] = [one('.plots', figure), one('form', figure)];
+  const [plots, form] = [one('.drawn', figure), one('form', figure)];
   const worker = startWorker(player.data);
   const read = () =>
     all<HTMLInputElement>('input', form).map(({ name, value }) => [name, Number(value)]);
@@ -77,8 +95,9 @@ async function startChart(figure: HTMLElement): Promise<void> {
     figure.ariaBusy = 'true';
     for (let shown = ''; shown !== String(read()); ) {
       shown = String(read());
-      const view = await worker.ask({ chart: chart.name, values: Object.fromEntries(read()) }).then(
-        (series) => chartView(chart, series ?? {}),
+      const values = Object.fromEntries(read());
+      const view = await worker.ask({ chart: chart.name, values }).then(
+        (series) => chartView(chart, values, series ?? {}),
         (error: Error) => markup`<p class="verdict">${error.message}</p>`,
       );
       fill(plots, view);

@@ -1,4 +1,5 @@
 /** Finds a short run that ends in a bug's harm, and that the correct code passes. A bug without one is not shown. */
+import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Model } from '../../harness/conformance/model.ts';
 import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
 import { mayHappen, type Run, startRun } from '../../harness/conformance/replay/run.ts';
@@ -103,7 +104,7 @@ function shortRun(
 const looks: readonly ((bound: Bound, run: Run) => unknown)[] = [
   ({ model }, { world }) => historyOf(world, model.lesson).map(({ outcome }) => outcome),
   ({ session }, { world }) => stateOf(session, world)?.map((each) => show(each)),
-  ({ model }, { world }) => model.lesson?.picture?.(world),
+  ({ model }, { world }) => callModel('lesson.picture', () => model.lesson?.picture?.(world)),
 ];
 
 function isShown(pair: Pair, script: Script): boolean {
@@ -112,10 +113,10 @@ function isShown(pair: Pair, script: Script): boolean {
   return (
     keySteps(observed).length <= shownStepsMax &&
     harmsIn(findings)[0]?.index === run.steps.length - 1 &&
-    looks.some(
-      (look) =>
-        JSON.stringify(look(pair[0], run)) !== JSON.stringify(look(pair[1], counterpart.run)),
-    ) &&
+    looks.some((look) => {
+      const [faulty, correct] = [look(pair[0], run), look(pair[1], counterpart.run)];
+      return faulty !== undefined && JSON.stringify(faulty) !== JSON.stringify(correct);
+    }) &&
     observe(pair[1], { events: eventsOf(counterpart.run) }).findings.length === 0
   );
 }

@@ -8,6 +8,7 @@ import {
   loadCompiler,
 } from '../../harness/conformance/mutants/patch.ts';
 import { transpile } from '../../harness/conformance/mutants/transpile.ts';
+import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
 import { moduleHost } from '../../harness/files.ts';
 import { type Home, loadFor } from '../../harness/home.ts';
 import type { Bug, ChangedFunction, Patch } from '../player/data.ts';
@@ -38,14 +39,11 @@ export async function collectBugs(model: Model, home: Home): Promise<readonly Bu
       if (find === searched && planted.filter(({ runs }) => runs.shortRun).length >= shownMin)
         break;
       const faulty = (await graph.load(file, each.texts)).model as Model;
-      try {
-        each.runs = {
-          ...each.runs,
-          ...find(each.mutant, { faulty, correct: model, spec }, each.runs),
-        };
-      } catch {
-        // Faulty code may fail to start, or reach a state in which the model's own functions throw. It then has no run.
-      }
+      // Faulty code may fail to start, or reach a state in which its model throws. It then has no run.
+      orThrown(() => {
+        Object.assign(each.runs, find(each.mutant, { faulty, correct: model, spec }, each.runs));
+        return undefined;
+      });
     }
   }
   const bugs = planted.map(async ({ mutant, texts, runs }, index): Promise<Bug> => {

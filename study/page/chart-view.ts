@@ -1,7 +1,7 @@
 /** A README's chart, with a slider for each parameter. All its series have one scale. */
 import type { Chart } from '../../harness/conformance/lesson.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
-import { colourOf, rounded } from './picture-view.ts';
+import { colourOf, pictureView, rounded } from './picture-view.ts';
 
 export type Series = ReturnType<Chart['compute']>;
 
@@ -12,7 +12,16 @@ export function slidersView({ parameters }: Chart): Markup {
   )}</form>`;
 }
 
-export function chartView({ column, unit }: Chart, series: Series): Markup {
+export function chartView(
+  chart: Chart,
+  values: Readonly<Record<string, number>>,
+  series: Series,
+): Markup {
+  const picture = chart.picture && markup`<div>${pictureView(chart.picture(values), [])}</div>`;
+  return markup`${picture}<div class="plots">${plotsView(chart, series)}</div>`;
+}
+
+function plotsView({ column, unit }: Chart, series: Series): Markup {
   const all = Object.entries(series);
   const high = Math.max(Number.MIN_VALUE, ...all.flatMap(([, values]) => values));
   const width = Math.max(...all.map(([, values]) => values.length));

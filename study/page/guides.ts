@@ -1,10 +1,11 @@
 /** The pages that belong to no protocol: the ideas, "How to read TLA+", and the table of guarantees. */
 import { markup } from '../../harness/conformance/report/markup.ts';
+import type { ConfigData } from '../player/data.ts';
 import { documentOf, neighboursView } from './document.ts';
 import { type Idea, ideas } from './ideas.ts';
 import { type Rendered, renderMarkdown } from './markdown.ts';
 import { type SearchDocument, searchDocuments } from './search-index.ts';
-import { tlaGuide } from './tla-guide.ts';
+import { lockData, tlaGuide } from './tla-guide.ts';
 
 export interface Guide {
   readonly name: string;
@@ -17,14 +18,22 @@ export interface Guide {
 export function guidePages(pages: ReadonlySet<string>, guarantees = ''): readonly Guide[] {
   const listed = [...guarantees.matchAll(/^\| \[([\w-]+)\]/gm)].map(([, name = '']) => name);
   const isComplete = listed.length > 0 && listed.every((name) => pages.has(name));
-  const guide = (name: string, title: string, text: string): Guide => {
-    const rendered = renderMarkdown(text, { folder: 'docs', pages });
+  const guide = (
+    name: string,
+    title: string,
+    text: string,
+    configs?: readonly ConfigData[],
+  ): Guide => {
+    const rendered = renderMarkdown(text, { folder: 'docs', pages, configs: configs ?? [] });
     const main = markup`<div class="top wide"><h1>${title}</h1></div><main class="prose wide"><p class="lead">${rendered.lead}</p>${rendered.body}</main><footer></footer>`;
-    const page = documentOf({ title: `${title} · Lockstep` }, main);
+    const page = documentOf(
+      { title: `${title} · Lockstep`, ...(configs && { protocol: name }) },
+      main,
+    );
     return { name, title, page, documents: documentsOf(name, title, rendered) };
   };
   return [
-    guide('tla', 'How to read TLA+', tlaGuide),
+    guide('tla', 'How to read TLA+', tlaGuide, lockData.configs),
     ...(isComplete ? [guide('guarantees', 'Which protocol guarantees what', guarantees)] : []),
   ];
 }

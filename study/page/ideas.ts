@@ -61,9 +61,9 @@ const linearizability: Idea = {
   question: 'When do many copies behave like one?',
   term: /\blineariza(?:ble|bility)\b/i,
   figure: {
-    protocol: 'read-consistency',
-    name: 'the leader answers a strong read alone',
-    note: "This history is not linearizable. Alice's second write has returned before Carol's last read begins, so the read must come after it. Yet Carol gets the value that it overwrote.",
+    protocol: 'dynamo-store',
+    name: 'a strong read returns at once, and repairs later',
+    note: "This history is not linearizable. Bob has seen Alice's write, so it took effect before his read returned. Carol begins after that, and yet finds nothing. With the correct code Bob is still waiting, so Carol's read may come first.",
   },
   text: `
 A store is **linearizable** if every operation appears to take effect at one instant between its call and its return. Clients then cannot tell its replicas from a single copy.
@@ -112,7 +112,7 @@ A **quorum** is a set of replicas that is enough for an operation. If every read
 With N replicas, a write waits for W of them, and a read for R. If **R + W > N**, the two sets share a replica. A version number tells the reader which answer is the newest.
 
 | N | W | R | overlap | replicas that may be down |
-|---|---|---|---|---|
+|--:|--:|--:|---|---|
 | 3 | 2 | 2 | yes | one |
 | 3 | 3 | 1 | yes | two for reads, none for writes |
 | 3 | 1 | 1 | no | two, but a read can miss a write |

@@ -134,7 +134,11 @@ function blocks(all: readonly Token[], around: Surroundings): Markup {
           : markup`<ul>${items}</ul>`;
       }
       case 'table':
-        return tableView(token, around);
+        return (
+          (/^<!--\s*switches\s*-->/.test(tokens[index - 1]?.raw ?? '') &&
+            switchesView(token, around)) ||
+          tableView(token, around)
+        );
       case 'hr':
         return markup`<hr>`;
       case 'def':
@@ -153,6 +157,22 @@ function tableView({ header, rows }: Tokens.Table, around: Surroundings): Markup
   return markup`<div class="table" tabindex="0"><table><thead><tr>${header.map(cell)}</tr></thead><tbody>${rows.map(
     (row) => markup`<tr>${row.map(cell)}</tr>`,
   )}</tbody></table></div>`;
+}
+
+/** The columns are a rule, what goes wrong without it, and the configuration that lacks it. Undefined if a row names none. */
+function switchesView({ header, rows }: Tokens.Table, around: Surroundings): Markup | undefined {
+  const configs = rows.map((row) => configNamed(row[2]?.text.replaceAll('`', '') ?? '', around));
+  if (configs.includes(undefined)) return undefined;
+  const cells = (row: readonly Tokens.TableCell[]) =>
+    row
+      .slice(0, 2)
+      .map(
+        ({ tokens }) => markup`<span>${inline(tokens, { ...around, unlinked: undefined })}</span>`,
+      );
+  return markup`<figure class="switches"><header>${cells(header)}</header>${rows.map(
+    (row, index) =>
+      markup`<div class="rule"><label><input type="checkbox" role="switch" value="${configs[index]}" autocomplete="off" checked disabled>${cells(row)}</label><div class="checks"></div></div>`,
+  )}</figure>`;
 }
 
 const entities: Readonly<Record<string, string>> = {
@@ -205,13 +225,18 @@ function withTerms(text: string, around: Surroundings): Markup | string {
   return text;
 }
 
-/** The name of a configuration, also in the short form `...BrokenLate`, links to its result. */
-function codeSpan(text: string, { configs = [] }: Surroundings): Markup {
+/** The configuration of this name, which may have the short form `...BrokenLate`. */
+function configNamed(text: string, { configs = [] }: Surroundings): string | undefined {
   const wanted = `${text.replace(/\.cfg$/, '')}.cfg`;
   const fitting = configs.filter(({ name }) =>
     /^\.\.\.\w/.test(wanted) ? name.endsWith(wanted.slice(3)) : name === wanted,
   );
-  const name = fitting.length === 1 ? fitting[0]?.name : undefined;
+  return fitting.length === 1 ? fitting[0]?.name : undefined;
+}
+
+/** The name of a configuration links to its result. */
+function codeSpan(text: string, around: Surroundings): Markup {
+  const name = configNamed(text, around);
   const code = markup`<code>${text}</code>`;
   // Replay configurations have no bounds, so they cannot be searched.
   if (name === undefined || /Replay|Refine/.test(name)) return code;

@@ -1,4 +1,5 @@
-/** The text of "How to read TLA+", as Markdown. Its blocks of TLA+ together are one module, which a test model-checks. */
+/** The text of "How to read TLA+", as Markdown. Its blocks of TLA+ together are one module, which the page model-checks. */
+import type { ProtocolData } from '../player/data.ts';
 import { operators } from './tla-operators.ts';
 
 const tla = (text: string): string => `\`\`\`tla\n${text}\n\`\`\``;
@@ -6,6 +7,11 @@ const tla = (text: string): string => `\`\`\`tla\n${text}\n\`\`\``;
 const table = operators
   .map(([, example, meaning]) => `| \`${example.replaceAll('|', '\\|')}\` | ${meaning} |`)
   .join('\n');
+
+const config = `SPECIFICATION Spec
+CONSTANT Client = {alice, bob}
+INVARIANT MutualExclusionInv
+PROPERTY NoStarvationProp`;
 
 export const tlaGuide = `
 A TLA+ specification says which states a system can start in, and which steps it can take. It does not run like a program.
@@ -78,8 +84,12 @@ ${tla(`MutualExclusionInv ==
 
 An **invariant** must be true in every reachable state. Here, names of invariants end in \`Inv\`, and \`TypeOK\` says which values the variables can have.
 
-Delete the guard \`holders = {}\` from \`Acquire\`, and the model checker answers with a **counterexample** of four steps: two clients request the lock, and
-both acquire it. You can try that kind of change in the Code view of any protocol.
+If an invariant can be false, the model checker answers with a **counterexample**: a shortest run that leads there. Switch the guard off to get one.
+
+<!-- switches -->
+| rule | without it | configuration |
+|---|---|---|
+| the guard \`holders = {}\` of \`Acquire\` | two clients hold the lock | LockNoGuard.cfg |
 
 ## Liveness: something good happens
 
@@ -99,6 +109,26 @@ no invariant, so progress needs **fairness**. \`WF\` says that a holder eventual
 
 A counterexample to liveness never ends. It is shown as some steps and then a loop, in which the good thing never happens.
 
+<!-- switches -->
+| rule | without it | configuration |
+|---|---|---|
+| \`WF_vars(Release(c))\` | a holder keeps the lock for ever | LockNoRelease.cfg |
+| \`SF\` for \`Acquire\`, rather than \`WF\` | one client overtakes the other for ever | LockWeakFairness.cfg |
+
+## A configuration says what to check
+
+The file Lock.cfg gives the constants their values, and names the properties.
+
+\`\`\`text
+${config}
+\`\`\`
+
+With all its rules, the lock passes. In the Code view of any protocol, you can check changes of your own.
+
+\`\`\`sh
+npx lockstep check Lock.tla
+\`\`\`
+
 ## Refinement: the code takes only these steps
 
 A **mapping** turns the state of the code into a state of the specification. After each event, Lockstep asks whether the specification allows the
@@ -113,3 +143,37 @@ Specifications refine each other in the same way. A property named \`Refines…\
 |---|---|
 ${table}
 `;
+
+const lock = [...tlaGuide.matchAll(/```tla\n([^`]*)```/g)].map(([, text]) => text).join('\n');
+
+const variants = Object.entries({
+  Lock: lock,
+  LockNoGuard: lock.replace('  /\\ holders = {}\n  /\\ phase', '  /\\ phase'),
+  LockNoRelease: lock.replace('WF_vars(Release(c)) /\\ ', ''),
+  LockWeakFairness: lock.replace('SF_', 'WF_'),
+});
+
+/** The lock and its variants, as a protocol without code. */
+export const lockData: ProtocolData = {
+  name: 'lock',
+  texts: [
+    ['Lock.cfg', config],
+    ...variants.map(([name, text]) => [`${name}.tla`, text.replace('Lock', name)] as const),
+  ],
+  configs: variants.map(([name]) => ({
+    name: `${name}.cfg`,
+    path: 'Lock.cfg',
+    root: `${name}.tla`,
+  })),
+  properties: [
+    { names: ['MutualExclusionInv'], words: 'At most one client holds the lock.' },
+    { names: ['NoStarvationProp'], words: 'A client that waits eventually gets the lock.' },
+  ],
+  stories: [],
+  functions: [],
+  actors: [],
+  phases: [],
+  variables: [],
+  model: '',
+  modules: [],
+};

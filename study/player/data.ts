@@ -71,15 +71,15 @@ export interface Script extends Variation {
   readonly events: readonly Event[];
   /** After the events, the faults stop and the system settles. */
   readonly settles?: boolean;
-  /** Set for a bug's demonstration, in which any answer that the correct code does not give is a harm. */
+  /** Set for a bug's demonstration, in which another answer or a higher cost than the correct code's is a harm. */
   readonly comparesAnswers?: boolean;
 }
 
 /** The visible steps in which a bug must reach its harm. */
 export const shownStepsMax = 25;
 
-/** Which check made a finding: the client history's, an invariant, a property of the code, or the comparison of steps. */
-export type FindingKind = 'clients' | 'invariant' | 'code' | 'specification';
+/** Which check made a finding: the client history's, an invariant, a cost, a property of the code, or the comparison of steps. */
+export type FindingKind = 'clients' | 'invariant' | 'cost' | 'code' | 'specification';
 
 /** A named mutant. Bugs are in a script of their own, because their runs take long to find. */
 export interface Bug {

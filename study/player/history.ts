@@ -1,6 +1,7 @@
 /** The client history of a world as bars in time, and the operations in it that contradict each other. */
 import type { Finding } from '../../harness/conformance/explain/finding.ts';
 import type { Lesson } from '../../harness/conformance/lesson.ts';
+import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
 import { shrinkViolation } from '../../harness/consistency/linearizability/shrink.ts';
 import type { RecordedOperation, World } from '../../harness/simulation/world.ts';
 import { showAsked } from './words.ts';
@@ -26,7 +27,9 @@ function outcomeText({ operation, outcome }: RecordedOperation, lesson?: Lesson)
   // Many writes return null too, but only for a read is that an answer.
   const nothing = /^(get|read|lookup)/.test(showAsked(operation)) ? 'nothing' : 'ok';
   const { output = null } = outcome;
-  const own = lesson?.outputText?.(output as never, operation as never);
+  const own = callModel('lesson.outputText', () =>
+    lesson?.outputText?.(output as never, operation as never),
+  );
   return own ?? (output === null ? nothing : showAsked(output));
 }
 

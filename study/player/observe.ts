@@ -20,6 +20,7 @@ import type { World } from '../../harness/simulation/world.ts';
 import { orError } from '../../harness/tla/diagnostic.ts';
 import type { Spec, State } from '../../harness/tla/spec.ts';
 import type { FindingKind, Script } from './data.ts';
+import { higherCost } from './higher-cost.ts';
 import { withLocalNumbers } from './local-numbers.ts';
 import { wrongAnswer } from './wrong-answer.ts';
 
@@ -140,7 +141,7 @@ export function invariantsIn(
 
 /**
  * The findings that are a harm, worst first: what clients see, then the named invariants, of which a later one follows
- * from an earlier one, and last a wrong final state. A refused step or a property of the code is only a symptom.
+ * from an earlier one, and last a wrong final state or a cost. A refused step or a property of the code is only a symptom.
  */
 export function harmsIn(findings: readonly Located[]): readonly Located[] {
   const clients = findings.filter(({ kind }) => kind === 'clients');
@@ -150,6 +151,7 @@ export function harmsIn(findings: readonly Located[]): readonly Located[] {
       .filter(({ kind, found }) => kind === 'invariant' && !found.name.endsWith('TypeOK'))
       .sort((a, b) => b.index - a.index),
     ...clients.filter(({ found }) => found.kind === 'settled'),
+    ...findings.filter(({ kind }) => kind === 'cost'),
   ];
 }
 
@@ -174,11 +176,11 @@ function counterpartOf({ model, session }: Bound, faulty: Run, settles = false):
     return open.world;
   });
   const run = open.finish(settles);
-  const later = faulty.steps.slice(faulty.chosen).map((_, index, all) => {
-    const step = index === all.length - 1 ? undefined : run.steps[run.chosen + index];
-    return step?.after ?? run.world;
-  });
-  return { run, worlds: [...worlds, ...later] };
+  const later = faulty.steps
+    .slice(faulty.chosen)
+    .map((_, index) => run.steps[run.chosen + index]?.after ?? run.world);
+  // The two runs end together, even if only the correct code has work left when the faults stop.
+  return { run, worlds: [...worlds, ...later].toSpliced(-1, 1, run.world) };
 }
 
 /** The same event for a message of the same type and route, whose content differs. */
@@ -205,8 +207,11 @@ export function observeBeside(
   const shared = counterpart.run.found?.class;
   const own = findings.filter(({ found }) => found.class !== shared);
   const isCompared = script.comparesAnswers && !script.settles && harmsIn(own).length === 0;
-  const answer = isCompared ? wrongAnswer(run, counterpart.run, correct.model) : undefined;
-  const all = answer === undefined ? own : [...own, { ...answer, kind: 'clients' } as const];
+  const difference =
+    isCompared &&
+    (wrongAnswer(run, counterpart.run, correct.model) ??
+      higherCost([faulty.model, run], [correct.model, counterpart.run]));
+  const all = difference ? [...own, difference] : own;
   // Beside a harm, a property of the code only distracts.
   const told =
     harmsIn(all).length === 0 ? all : all.filter(({ found }) => found.kind !== 'property');

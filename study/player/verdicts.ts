@@ -27,6 +27,7 @@ export function wordsOfProperty(name: string, properties: readonly PropertyText[
 }
 
 export function verdictOf({ kind, found }: Located, { data, model }: Play): Verdict {
+  if (kind === 'cost' && 'message' in found) return { kind, title: `${found.message}.`, words: [] };
   const isUnmapped = found.kind === 'exception' && kind === 'specification';
   const title = isUnmapped ? 'The specification has no such state.' : titles[found.kind];
   const falsehood = 'falsehood' in found ? found.falsehood : undefined;
@@ -75,8 +76,12 @@ function wordsOf(found: Finding, { lesson }: Play['model']): Words {
       const operation = value(operationText(stuck.input, lesson));
       return [`Their history is not linearizable: ${why}`, operation, '.'];
     }
-    default:
-      return [`${sentence(summaryOf(found))}.`];
+    default: {
+      // A reader who edits the code needs the whole message of its exception.
+      const isOwn = found.kind === 'exception' && found.thrower === 'implementation';
+      const text = isOwn ? summaryOf(found) : readable(summaryOf(found));
+      return text === undefined ? [] : [`${sentence(text)}.`];
+    }
   }
 }
 
@@ -127,8 +132,12 @@ export function lampsAt(play: Play, index: number, state: State | undefined): re
       isBroken: broken.has(name),
     })),
     ...past
-      .filter(({ kind }) => kind === 'code')
-      .map(({ found }) => ({ name: 'Checks of the code', words: found.name, isBroken: true })),
+      .filter(({ kind }) => kind === 'code' || kind === 'cost')
+      .map(({ kind, found }) => ({
+        name: kind === 'cost' ? 'Cost' : 'Checks of the code',
+        words: found.name,
+        isBroken: true,
+      })),
     {
       name: 'Clients',
       words: `Their guarantee: ${conditions.join('; ') || 'an answer to every call'}.`,

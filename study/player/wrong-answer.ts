@@ -15,7 +15,7 @@ export function wrongAnswer(
   faulty: Run,
   correct: Run,
   { lesson, object }: Model,
-): { readonly index: number; readonly found: Finding } | undefined {
+): { readonly index: number; readonly kind: 'clients'; readonly found: Finding } | undefined {
   const isWaiting = correct.world.history.some(({ outcome }) => outcome === undefined);
   const { world } = isWaiting ? settle(correct.world, { eventsMax }) : correct;
   const expected = historyOf(world, lesson);
@@ -29,6 +29,7 @@ export function wrongAnswer(
     const message = `${client} gets “${outcome}”, where the correct code answers “${right.outcome}”`;
     return {
       index: faulty.steps.findIndex(({ after }) => after.history[call]?.outcome !== undefined),
+      kind: 'clients',
       found: { kind: 'scenario', name: client, class: `${operation}|${message}`, message },
     };
   }

@@ -7,7 +7,10 @@ import {
   blemishesOf,
   check,
   clickFor,
+  expectTwoEndings,
   follow,
+  harmVerdicts,
+  reload,
   type Site,
   textOf,
   textsOf,
@@ -26,13 +29,8 @@ export function testBugs(site: Site, name: string, page: () => Page): void {
       expect(Number.parseInt(await textOf(page(), '#stage .count'), 10), link).toBeLessThanOrEqual(
         25,
       );
-      const verdicts = '#stage .verdict:is([data-kind=invariant], [data-kind=clients])';
-      expect(await textsOf(page(), verdicts), link).toContain(harms[index]);
-      const sides = await page().$$eval(
-        '#stage :is(.beside .widgets, .differences, .instead)',
-        (all) => all.map(({ innerHTML }) => innerHTML.replace(/ ?\b(lit|conflict)\b/g, '')),
-      );
-      expect(new Set(sides).size, link).toBeGreaterThan(1);
+      expect(await textsOf(page(), `#stage ${harmVerdicts}`), link).toContain(harms[index]);
+      await expectTwoEndings(page(), '#stage', link);
       expect(await blemishesOf(page()), link).toEqual([]);
       await follow(page(), `${link}&task=fixed&step=9999`);
       expect(await textsOf(page(), '#stage .broken, .banner.lost'), link).toEqual([]);
@@ -116,8 +114,7 @@ export function testExercises(site: Site, name: string, page: () => Page): void 
     );
     expect(await check(page())).toBe('ok');
     await page().waitForSelector('#task .solved');
-    await page().reload();
-    await page().waitForSelector('body[data-shows]');
+    if (name === 'two-phase-commit') await reload(page());
     expect(await isSolved('repair')).toBe(true);
   });
 }

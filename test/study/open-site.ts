@@ -74,6 +74,16 @@ export async function follow(page: Page, hash: string): Promise<void> {
   await page.waitForSelector('body[data-shows]');
 }
 
+/** Loading a page takes seconds, so what must survive it is tested for one protocol. */
+export async function reload(page: Page): Promise<void> {
+  await page.reload();
+  await page.waitForSelector('body[data-shows]');
+}
+
+/** The verdicts that are a harm. */
+export const harmVerdicts =
+  '.verdict:is([data-kind=invariant], [data-kind=clients], [data-kind=cost])';
+
 export const textOf = (page: Page, selector: string) =>
   page.$eval(selector, (element) => element.textContent ?? '');
 
@@ -120,10 +130,18 @@ export const blemishesOf = (page: Page) =>
       ...shown('.widget.error'),
       ...shown('.value').filter(({ textContent }) => /\S … \S/.test(textContent ?? '')),
       ...shown('.verdict, .harm, .bugs span').filter(({ textContent }) =>
-        /cannot happen|is not enabled|\[object |\{"|expected '/.test(textContent ?? ''),
+        /cannot happen|is not enabled|\[object |\{"[^"]*":|expected '/.test(textContent ?? ''),
       ),
     ].map(({ textContent }) => textContent);
   });
+
+/** Compares the last frame below `root` with the correct code's. */
+export async function expectTwoEndings(page: Page, root: string, name: string): Promise<void> {
+  const sides = await page.$$eval(`${root} :is(.beside .widgets, .differences, .instead)`, (all) =>
+    all.map(({ innerHTML }) => innerHTML.replace(/ ?\b(lit|conflict)\b/g, '')),
+  );
+  expect(new Set(sides).size, name).toBeGreaterThan(1);
+}
 
 /** Presses Check, and returns the verdict. */
 export async function check(page: Page): Promise<string | undefined> {

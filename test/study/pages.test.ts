@@ -5,17 +5,16 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { loadCompiler } from '../../harness/conformance/mutants/patch.ts';
 import { grammarFiles } from '../../harness/files.ts';
 import { check } from '../../harness/tla/check.ts';
-import { loadSpec } from '../../harness/tla/engine.ts';
-import { memoryResolver } from '../../harness/tla/resolver.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
 import { compileModules } from '../../study/collect/compiled-modules.ts';
 import { ideas } from '../../study/page/ideas.ts';
 import { renderMarkdown, renderReadme } from '../../study/page/markdown.ts';
 import { codeMarkup } from '../../study/page/text.ts';
-import { tlaGuide } from '../../study/page/tla-guide.ts';
+import { lockData } from '../../study/page/tla-guide.ts';
 import { alignmentOf, type StepFacts } from '../../study/player/alignment.ts';
 import { changesIn } from '../../study/player/changes.ts';
 import { otherSideOf, readPatches } from '../../study/player/edits.ts';
+import { createPlayer } from '../../study/player/player.ts';
 import { readSequence } from '../../study/player/sequence.ts';
 import { plainText } from '../../study/player/words.ts';
 
@@ -140,23 +139,16 @@ describe('a row of a diagram', () => {
 
 describe('"How to read TLA+"', () => {
   beforeAll(() => loadGrammar(grammarFiles));
-  const module = [...tlaGuide.matchAll(/```tla\n([^`]*)```/g)].map(([, text]) => text).join('\n');
-  const load = (text: string) => {
-    const config =
-      'SPECIFICATION Spec CONSTANT Client = {a, b} INVARIANT MutualExclusionInv PROPERTY NoStarvationProp';
-    return loadSpec({
-      resolver: memoryResolver({ 'Lock.tla': text }),
-      specPath: 'Lock.tla',
-      config: { text: config, file: 'Lock.cfg' },
-    });
-  };
+  const load = createPlayer(lockData, async () => ({})).spec;
 
-  test('has a correct module, which fails in four steps without its guard', () => {
-    expect(check(load(module).specification).verdict).toBe('ok');
-    const { violation, trace } = check(
-      load(module.replace('  /\\ holders = {}\n  /\\ phase', '  /\\ phase')).specification,
-    );
-    expect([violation?.name, trace.length - 1]).toEqual(['MutualExclusionInv', 4]);
+  test('has a correct module, and variants that violate what the text says', () => {
+    const outcomes = lockData.configs.map(({ name }) => check(load(name).specification));
+    expect(outcomes.map(({ violation, verdict }) => violation?.name ?? verdict)).toEqual([
+      'ok',
+      'MutualExclusionInv',
+      'NoStarvationProp',
+      'NoStarvationProp',
+    ]);
   });
 
   test('explains each operator, and no part of a longer word', () => {
@@ -173,7 +165,7 @@ describe('"How to read TLA+"', () => {
   });
 
   test('changes are shown as leaves', () => {
-    const spec = load(module);
+    const spec = load('Lock.cfg');
     const state = (value: unknown) => spec.toState({ phase: value, holders: new Set() });
     const [before, after] = [
       { sagas: [{ asked: 2, log: [1] }] },

@@ -9,8 +9,11 @@ import {
   attributesOf,
   blemishesOf,
   clickFor,
+  expectTwoEndings,
   follow,
+  harmVerdicts,
   isSkipped,
+  reload,
   siteOf,
   skipNote,
   startFigures,
@@ -20,6 +23,22 @@ import {
 import { testWaysIn } from './ways-in.ts';
 
 const site = siteOf([...new Set([...selectedProtocols, 'two-phase-commit'])]);
+
+/** The lessons that begin with the world without their protocol. */
+const fullLessons = [
+  'cdn',
+  'consistent-hashing',
+  'crdts',
+  'dynamo-store',
+  'leader-lease',
+  'newsql',
+  'paxos',
+  'raft',
+  'retry-budget',
+  'saga',
+  'tcp',
+  'two-phase-commit',
+];
 
 describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, (name) => {
   let page: Page;
@@ -37,35 +56,35 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
     expect(await textsOf(page, 'figure.chart .verdict')).toEqual([]);
   });
 
-  test('ends a diagram with a red lamp if it has a bug, and only then', async () => {
-    const ends = await page.$$eval('figure.run', (figures) =>
-      figures.map((figure) => {
-        figure
-          .querySelector('.stepper')
-          ?.dispatchEvent(new KeyboardEvent('keydown', { key: 'End' }));
-        const { bug, scenario } = figure.dataset;
-        const isRed = figure.querySelector('.lamps .broken, .beside') !== null;
-        return isRed === (bug !== undefined) ? [] : [bug ?? scenario];
-      }),
-    );
-    expect(ends.flat()).toEqual([]);
+  test('ends a diagram in a harm if it has a bug, and otherwise without a red lamp', async () => {
+    await page.$$eval('figure.run .stepper', (all) => {
+      for (const each of all) each.dispatchEvent(new KeyboardEvent('keydown', { key: 'End' }));
+    });
+    expect(await textsOf(page, 'figure[data-scenario] .broken')).toEqual([]);
+    for (const id of await attributesOf(page, 'figcaption.bug', 'id')) {
+      expect(await textsOf(page, `#${id} + * ${harmVerdicts}`), id).not.toEqual([]);
+      await expectTwoEndings(page, `#${id} + *`, id);
+    }
     expect(await blemishesOf(page)).toEqual([]);
   });
 
-  test('has the messages of a naive design on its first screen', async (context) => {
-    if ((await textsOf(page, 'figure.run small'))[0] !== 'Without the protocol') context.skip();
-    await page.$eval('figure.run .stepper', (stepper) =>
-      stepper.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home' })),
-    );
-    for (const width of [420, 1400]) {
-      await page.setViewport({ width, height: 900 });
-      const bottom = await page.$eval(
-        '.net',
-        (net) => net.getBoundingClientRect().bottom + scrollY,
+  test.runIf(fullLessons.includes(name))(
+    'has the messages of a naive design on its first screen',
+    async () => {
+      expect(await textOf(page, 'figure.run figcaption')).toMatch(/^Without the protocol/);
+      await page.$eval('figure.run .stepper', (stepper) =>
+        stepper.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home' })),
       );
-      expect(bottom).toBeLessThan(860);
-    }
-  });
+      for (const width of [420, 1400]) {
+        await page.setViewport({ width, height: 900 });
+        const bottom = await page.$eval(
+          '.net',
+          (net) => net.getBoundingClientRect().bottom + scrollY,
+        );
+        expect(bottom).toBeLessThan(860);
+      }
+    },
+  );
 
   test('opens on a step of the specification, and shows its variables', async () => {
     await follow(page, '#view=explore');
@@ -93,9 +112,11 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
     await follow(page, '#view=explore');
     await clickFor(page, '#options button');
     expect(page.url()).toContain('#path=');
-    const again = await site.open(page.url());
-    expect(await textOf(again, '#stage .stepper')).toBe(await textOf(page, '#stage .stepper'));
-    await again.close();
+    const [{ hash }, shown] = [new URL(page.url()), await textOf(page, '#stage .stepper')];
+    await follow(page, '#view=explore');
+    if (name === 'two-phase-commit') await reload(page);
+    await follow(page, hash);
+    expect(await textOf(page, '#stage .stepper')).toBe(shown);
   });
 
   test('fits a phone in every view', async () => {

@@ -87,6 +87,28 @@ export function testWaysIn(site: Site): void {
     },
   );
 
+  test.for(['tla', 'newsql'])(
+    'has a counterexample behind each switch of %s',
+    async (name, context) => {
+      if (name !== 'tla' && !has(name)) context.skip();
+      const page = await site.open(`${name}.html`);
+      const rules = await page.$$('.rule');
+      expect(rules.length).toBeGreaterThan(2);
+      for (const rule of rules) {
+        await rule.$eval('input', (input) => input.click());
+        await rule.waitForSelector('.checks[data-verdict]');
+        expect(await rule.$eval('.results', ({ textContent }) => textContent)).toMatch(
+          /is violated/,
+        );
+      }
+      const count = (await page.$$('.switches')).length;
+      expect(await page.$$('[role=switch]:not(:checked)')).toHaveLength(count);
+      expect(await page.$$('.rule .stepper')).toHaveLength(count);
+      expect(site.takeErrors()).toEqual([]);
+      await page.close();
+    },
+  );
+
   test.runIf(has('tcp'))("shows the actions of a model's further specifications", async () => {
     const page = await site.open('tcp.html#view=explore');
     expect(await textsOf(page, '#stage .where')).toContainEqual(
@@ -100,7 +122,7 @@ export function testWaysIn(site: Site): void {
     // The charts nearby start too, and any of them may finish first.
     const chart = 'figure[data-chart=hedging]';
     await page.$eval(chart, (figure) => figure.scrollIntoView());
-    const plots = await page.waitForSelector(`${chart}[aria-busy=false] .plots`);
+    const plots = await page.waitForSelector(`${chart}[aria-busy=false] .drawn`);
     const before = await plots?.evaluate(({ innerHTML }) => innerHTML);
     await page.focus(`${chart} input`);
     await page.keyboard.press('Home');

@@ -1,6 +1,7 @@
 /** What clients can check in their histories without a clock, and the steps that the specifications do not see. */
 import {
   type Condition,
+  notBefore,
   type RecordedOperation,
   type StepProperty,
   stepProperty,
@@ -80,6 +81,11 @@ export const authorized: Condition = {
   },
 };
 
+/** The other instances of the same service. */
+const peersOf = ({ services }: Settings, instance: string): readonly string[] =>
+  [...services.values()].find((all) => all.includes(instance))?.filter((one) => one !== instance) ??
+  [];
+
 export const stepProperties: readonly StepProperty[] = [
   stepProperty<Gateway>(
     'a retry goes to another instance, if there is one',
@@ -92,6 +98,18 @@ export const stepProperties: readonly StepProperty[] = [
         ),
       ),
   ),
+  stepProperty<Gateway>(
+    'a first attempt avoids an instance that is busier than all others',
+    (step) => sent(step, 'Forward')[0]?.round === 1,
+    (step) => {
+      const busy = [...step.before.open.values()].flatMap(({ pending }) => [...pending.values()]);
+      const load = (instance: string): number => busy.filter((one) => one === instance).length;
+      return sent(step, 'Forward').every(({ dest }) => {
+        const others = peersOf(settingsIn(step.world), dest);
+        return others.length === 0 || others.some((other) => load(other) >= load(dest));
+      });
+    },
+  ),
   stepProperty<Client>(
     'a call that times out has an unknown outcome',
     (step) => step.event.type === 'timer' && outcomeIn(step) !== undefined,
@@ -102,15 +120,14 @@ export const stepProperties: readonly StepProperty[] = [
 /** Of three instances, one misses this many requests by chance less than once in 10^10 times. */
 const skippedMax = 60;
 
-function spread({ services }: Settings): TimedProperty {
+function spread(settings: Settings): TimedProperty {
   return observing('every instance gets requests', () => {
     const skipped = new Map<string, number>();
     return (step) => {
       const forwards = sent(step, 'Forward');
       for (const { dest } of forwards) {
-        const peers = [...services.values()].find((instances) => instances.includes(dest)) ?? [];
-        for (const peer of peers)
-          skipped.set(peer, peer === dest ? 0 : (skipped.get(peer) ?? 0) + 1);
+        skipped.set(dest, 0);
+        for (const peer of peersOf(settings, dest)) skipped.set(peer, (skipped.get(peer) ?? 0) + 1);
       }
       if (forwards.length === 0) return undefined;
       return (
@@ -127,6 +144,11 @@ export function timedOf(settings: Settings, skew: number): readonly TimedPropert
   return [
     admission(settings, skew),
     spread(settings),
+    notBefore('a gateway waits `tryTicks` for a reply, and a client `clientTicks`', {
+      opens: (step) => (step.event.type === 'call' ? 'timeout' : asks(step)),
+      forbids: ({ event }) => event.type === 'timer' && event.timer,
+      ticks: (_, timer) => (timer === 'timeout' ? settings.clientTicks : settings.tryTicks),
+    }),
     within<Gateway>('a gateway retries or responds within `tryTicks`', {
       appliesTo: (_, node) => settings.gateways.includes(node),
       pending: ({ waiting, open }) => [...waiting.keys(), ...open.keys()],

@@ -13,7 +13,9 @@ import {
 } from 'lockstep/model';
 import type { Client } from '../../impl/fault-isolation/client.ts';
 import type { Controller } from '../../impl/fault-isolation/controller.ts';
+import { poolOf } from '../../impl/fault-isolation/directory.ts';
 import type { MessageOf } from '../../impl/fault-isolation/message.ts';
+import type { Place } from '../../impl/fault-isolation/placement.ts';
 import type { Replica, Store } from '../../impl/fault-isolation/replica.ts';
 import { isTimer, outcomeIn } from '../lib/step-io.ts';
 import { type Cluster, cellOf, isStore, received, routersOf, sent } from './cluster.ts';
@@ -42,6 +44,21 @@ const isActive = ({ replicas }: Store, tenant: string): boolean =>
 
 const ofCells: readonly StepProperty[] = [
   durableBeforeSent(),
+  stepProperty<Controller>(
+    'a placement that names no cell takes the emptiest one that would accept the tenant',
+    ({ event }) => event.type === 'input' && (event.input as Place).type === 'place',
+    ({ event, world, node, before, after }) => {
+      const input = (event as { input?: unknown }).input as Place;
+      const loadAtTarget = ({ directory }: Controller = before): number => {
+        const move = directory.moves.get(input.tenant);
+        return move ? poolOf(before.directory, move.to).shards.size : Infinity;
+      };
+      const alternatives = [...before.directory.pools.keys()].map((cell) =>
+        loadAtTarget(world.protocol.program(node).input?.(before, { ...input, cell })?.state),
+      );
+      return input.cell !== undefined || loadAtTarget(after) === Math.min(...alternatives);
+    },
+  ),
   stepProperty(
     'a request causes no call to another cell, and no poison pill reaches a store',
     (step) => sent(step, 'Execute').length > 0,

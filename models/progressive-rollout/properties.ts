@@ -12,6 +12,7 @@ import {
   type TimedStep,
   within,
 } from 'lockstep/model';
+import { pooled } from '../../impl/progressive-rollout/canary.ts';
 import type { Host } from '../../impl/progressive-rollout/host-state.ts';
 import type { Message } from '../../impl/progressive-rollout/message.ts';
 import type { Orchestrator } from '../../impl/progressive-rollout/orchestrator-state.ts';
@@ -81,6 +82,19 @@ export const stepProperties: readonly StepProperty[] = [
       const { step: asked, served = 0, failed = 0, isCrashing } = received(step, 'Report') ?? {};
       const isBad = isCrashing === true || 100 * failed > setting.errorPercentMax * served;
       return step.after.plan.phase === (isBad && asked === plan.step ? 'back' : plan.phase);
+    },
+  ),
+  stepProperty<Orchestrator>(
+    'the comparison rolls back only if a canary has a higher error rate than the baseline',
+    (step) => isTimer(step, 'beat') && step.before.plan.phase === 'judge',
+    ({ before: { plan, samples, setting }, after }) => {
+      const rate = (hosts: readonly NodeId[]): number => {
+        const { served, failed } = pooled(hosts.flatMap((host) => samples.get(host) ?? []));
+        return failed / served;
+      };
+      const baseline = rate(setting.waves.slice(plan.wave).flat());
+      const canaries = setting.waves.slice(0, plan.wave).flat();
+      return after.plan.phase !== 'back' || canaries.some((host) => rate([host]) > baseline);
     },
   ),
   stepProperty<Orchestrator>(

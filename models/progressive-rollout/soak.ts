@@ -89,10 +89,11 @@ export const soak = defineSoak<Setting, Memory>({
   memory: () => ({ restartAt: new Map(), crashes: new Map() }),
   cluster: (setting) => protocolFor(fleetFor(setting)),
   servers: hostsOf,
-  load: ({ client, random }) => ({
-    user: random.pick([client, 'dave', '']),
-    flag: random.pick(flags),
-  }),
+  load(view) {
+    // Erin's pages fail with every build. That may stop a good one by chance, so she comes after the first.
+    const users = [view.client, 'dave', planOf(view)?.good.number ? 'erin' : ''];
+    return { user: view.random.pick(users), flag: view.random.pick(flags) };
+  },
   thinkTicks: [0, 6],
   operator,
   operatorTicks: 1,

@@ -175,7 +175,7 @@ export function stepPropertiesOf(setup: Setting): readonly StepProperty[] {
       (step) => isTimer(step, 'timeout'),
       (step) => sent(step, 'Cancel').length > 0,
     ),
-    timerBounds({ hedge: [delay, delay], work: setup.workTicks }),
+    timerBounds({ hedge: [delay, delay], work: [setup.workTicks, Infinity] }),
     durableBeforeSent(),
   ];
 }

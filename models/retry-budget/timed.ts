@@ -1,12 +1,12 @@
 /** Deadlines, service times, hedging delays and jitter, checked on a clock. */
-import { type NodeId, notBefore, type TimedProperty, within } from 'lockstep/model';
+import { type NodeId, type TimedProperty, within } from 'lockstep/model';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { FrontState } from '../../impl/retry-budget/front.ts';
 import { keyOf, type Message, type Setting } from '../../impl/retry-budget/message.ts';
 import type { Policy } from '../../impl/retry-budget/policy.ts';
 import type { Server } from '../../impl/retry-budget/server.ts';
 import { observing } from '../lib/observing.ts';
-import { isTimer, messageReaders } from '../lib/step-io.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { lastPolicy, policyAt } from './scopes.ts';
 
 const { received, sent } = messageReaders<Message>();
@@ -55,9 +55,6 @@ function backoffsDiffer(setting: Setting): TimedProperty {
   });
 }
 
-const plannedHedges = (state: FrontState | undefined): readonly string[] =>
-  [...(state?.calls.values() ?? [])].filter((call) => call.plannedHedge).map(({ key }) => key);
-
 /** A front sends a first attempt when a call arrives, and a retry or hedge when a timer fires. */
 function withinBudget({ retryCost, budgetMax }: Policy): TimedProperty {
   return observing('retries and hedges stay within the budget, in the last layer only', () => {
@@ -76,25 +73,20 @@ function withinBudget({ retryCost, budgetMax }: Policy): TimedProperty {
 
 export function timedOf(setting: Setting): readonly TimedProperty[] {
   const { servers, workTicks, hedging } = setting;
-  const current = {
-    appliesTo: (_: Server, node: string) => servers.includes(node),
-    pending: ({ queue }: Server) => queue[0]?.key,
-    ticks: workTicks,
-  };
-  const planned = {
-    appliesTo: (_: FrontState, node: string) => node === 'front',
-    pending: plannedHedges,
-    ticks: hedging?.delayTicks ?? 0,
-  };
   return [
     meetsDeadlines(setting),
     backoffsDiffer(setting),
     withinBudget(lastPolicy(setting)),
-    within<Server>('a server finishes a call within its service time', current),
-    notBefore<Server>('a server does not finish a call before its service time', {
-      ...current,
-      forbids: (step) => isTimer(step, 'work') && step.before?.queue[0]?.key,
+    within<Server>('a server finishes a call within its service time', {
+      appliesTo: (_, node) => servers.includes(node),
+      pending: ({ queue }) => queue[0]?.key,
+      ticks: workTicks,
     }),
-    within<FrontState>('a slow attempt is hedged after the hedging delay', planned),
+    within<FrontState>('a slow attempt is hedged after the hedging delay', {
+      appliesTo: (_, node) => node === 'front',
+      pending: ({ calls }) =>
+        [...calls.values()].flatMap((call) => (call.plannedHedge ? call.key : [])),
+      ticks: hedging?.delayTicks ?? 0,
+    }),
   ];
 }

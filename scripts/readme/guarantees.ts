@@ -90,21 +90,21 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'message-broker':
       'Every confirmed message is processed at least once or dead-lettered, in order per message group or partition.',
     'fault-isolation':
-      'A poison tenant takes down only its own shuffle shard, a failed cell only its own tenants, and a migrating tenant stays linearizable.',
+      'A poison tenant takes down only its own shuffle shards, present or former, a failed cell only its own tenants, and a migrating tenant stays linearizable.',
     'retry-budget':
-      'Retries and hedges add only a bounded share of load, and no server works on a request past its deadline.',
+      'Retries and hedges add only a bounded share of load, and on a timely network no server works on a request past its deadline.',
     'circuit-breaker':
       'An open circuit rejects calls, a half-open one limits its probes, and healthy shards are unaffected.',
     'overload-control':
       'Queue length and queueing time are bounded, and the lowest priority is shed first.',
     'rate-limiter':
-      'In any interval, all limiters together admit at most the rate plus a fixed burst.',
+      'In any interval, all limiters together admit at most the rate plus a fixed burst, a share for each restart, and a fallback quota while the store is unreachable.',
     'merge-queue':
       'Every commit of main passes the tests, and an approved change lands at most once, in order.',
     'progressive-rollout':
-      'A version that fails in one wave reaches no later wave, and is rolled back.',
+      'A version that fails while one wave bakes reaches no later wave, and is rolled back.',
     'trace-sampling':
-      'A trace is kept or dropped as a whole, in bounded memory, and one that lost spans is marked incomplete.',
+      'A trace is kept or dropped as a whole, in bounded memory. One that lost spans to a fault or a full table is marked incomplete.',
     'slo-alerting':
       'Every acknowledged sample is counted exactly once, and alerts fire within a set share of the error budget.',
   }),

@@ -9,19 +9,23 @@ EXTENDS TailSampling
 VARIABLES
     kept,       \* the traces of which a span was queued for the store
     dropped,    \* the traces of which a span was discarded
-    forgotten   \* the traces that were in a crash, or fell out of a cache
+    forgotten   \* the traces that were in a crash, or left a full cache
 
 history == <<kept, dropped, forgotten>>
 
 SpansIn(entries) == UNION {Range(e.spans) : e \in Range(entries)}
+
+\* Only the lack of room excuses the loss of a decision.
+Displaced(c) ==
+    IF Len(cache'[c]) < CacheMax THEN {}
+    ELSE TracesIn(cache[c]) \ TracesIn(cache'[c])
 
 \* Collector c takes a step in which these spans arrive.
 Record(c, arrived) ==
     LET left == (SpansIn(buffer[c]) \cup arrived) \ SpansIn(buffer'[c])
     IN /\ kept' = kept \cup {s.trace : s \in left \cap Range(outbox'[c])}
        /\ dropped' = dropped \cup {s.trace : s \in left \ Range(outbox'[c])}
-       /\ forgotten' =
-             forgotten \cup (TracesIn(cache[c]) \ TracesIn(cache'[c]))
+       /\ forgotten' = forgotten \cup Displaced(c)
 
 RecordCrash(c) ==
     /\ forgotten' = forgotten \cup TracesIn(buffer[c]) \cup TracesIn(cache[c])

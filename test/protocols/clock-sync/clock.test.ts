@@ -44,16 +44,6 @@ test('a sample contains the true time when events fall between ticks, as on real
   fc.assert(property, seeded);
 });
 
-test('the defaults tolerate a minority of falsetickers, and options out of range are refused', () => {
-  const tolerated = (count: number) =>
-    clockSettings({ timeServers: [...'abcde'].slice(0, count) }).falsetickersMax;
-  expect([1, 2, 3, 4, 5].map(tolerated)).toEqual([0, 0, 1, 1, 2]);
-  expect(() => clockSettings({ timeServers: [] })).toThrow('there must be a time server');
-  expect(() => clockSettings({ timeServers, falsetickersMax: 2 })).toThrow('less than half');
-  expect(() => clockSettings({ timeServers, driftOneIn: 1 })).toThrow('at least 2');
-  expect(() => clockSettings({ timeServers, pollTicks: 1.5 })).toThrow('a whole number');
-});
-
 test.each([
   [{ earliest: 0, latest: 10, time: 12, epoch: 1 }, undefined],
   [{ earliest: 0, latest: 9, time: 12, epoch: 1 }, 'IntervalContainsReal'],
@@ -73,7 +63,9 @@ test.each([
 });
 
 test('falsetickers are a minority, by default the largest, and periods are whole numbers', () => {
-  expect(clockSettings({ timeServers: [...timeServers, 't4'] }).falsetickersMax).toBe(1);
+  const tolerated = (count: number) =>
+    clockSettings({ timeServers: [...'abcde'].slice(0, count) }).falsetickersMax;
+  expect([1, 2, 3, 4, 5].map(tolerated)).toEqual([0, 0, 1, 1, 2]);
   expectRefusedOptions(clockSettings, [
     [{ timeServers: [] }, 'there must be a time server'],
     [{ timeServers, falsetickersMax: 2 }, 'less than half'],

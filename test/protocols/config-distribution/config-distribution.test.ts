@@ -1,9 +1,8 @@
-/** The snapshot file against its definition, the options, the load of a large fleet, and the condition on clients' histories. */
+/** The snapshot file against its definition, the options, the cost of a burst, and the condition on clients' histories. */
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { work } from '../../../harness/conformance/moves.ts';
-import { nodeNames } from '../../../harness/conformance/node-names.ts';
 import { type Event, type Move, timer } from '../../../harness/model-api.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { RecordedOperation, World } from '../../../harness/simulation/world.ts';
@@ -11,7 +10,6 @@ import { nextConfig, noConfig } from '../../../impl/config-distribution/config.t
 import { configDistribution } from '../../../impl/config-distribution/config-distribution.ts';
 import { writeSnapshot } from '../../../impl/config-distribution/control-plane.ts';
 import { distributionSettings } from '../../../impl/config-distribution/options.ts';
-import { restart } from '../../../impl/config-distribution/proxy.ts';
 import { decodeSnapshot, encodeSnapshot } from '../../../impl/config-distribution/snapshot.ts';
 import type { Outcome } from '../../../impl/protocol.ts';
 import { effectiveConfigs } from '../../../models/config-distribution/condition.ts';
@@ -64,18 +62,6 @@ test('a control plane whose snapshots were made too small uploads nothing, and k
   expect(writeSnapshot(settings, { published }).effects).toEqual([
     { kind: 'setTimer', timer: 'upload', ticks: settings.uploadTicks },
   ]);
-});
-
-test('1,000 proxies that restart together send each of 2 stores 10 polls in every tick', () => {
-  const proxies = nodeNames('p', 1_000);
-  const settings = distributionSettings({ ...nodes, stores: ['s1', 's2'], proxies });
-  const load = new Map<string, number>();
-  for (const proxy of proxies) {
-    const { state, effects } = restart(settings, proxy, []);
-    const key = JSON.stringify([state.nextStore, effects]);
-    load.set(key, (load.get(key) ?? 0) + 1);
-  }
-  expect([...load.values()]).toEqual(Array(100).fill(10));
 });
 
 const deliverAll = work('control', ...replayed.stores, ...replayed.proxies);

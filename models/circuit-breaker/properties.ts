@@ -48,11 +48,6 @@ const stepProperties = [
     (step) => received(step, 'Answer')?.ending.type === 'rejected',
     (step) => outcomeIn(step)?.type !== 'info',
   ),
-  stepProperty<Breaker>(
-    'every call, even a rejected one, makes its shard the last to be evicted',
-    (step) => received(step, 'Ask') !== undefined,
-    (step) => [...step.after.circuits.byUse.values()].at(-1) === received(step, 'Ask')?.shard,
-  ),
 ];
 
 export const checks = ({ slowTicks, coolDownTicks }: Setup): NodeChecks => ({

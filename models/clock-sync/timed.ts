@@ -1,7 +1,7 @@
 /** The properties that need the true time: every reading contains it, and polls are on schedule. */
 import { type TimedProperty, within } from 'lockstep/model';
 import type { Output } from '../../impl/clock-sync/client.ts';
-import { type Clock, read } from '../../impl/clock-sync/clock.ts';
+import type { Clock } from '../../impl/clock-sync/clock.ts';
 import type { Message } from '../../impl/clock-sync/message.ts';
 import type { ClockSettings } from '../../impl/clock-sync/options.ts';
 import { observing } from '../lib/observing.ts';
@@ -22,23 +22,13 @@ const containsTrueTime = observing(
 /** Polls after `horizon`, on the client's monotonic clock, need not be followed by another one. */
 export function timedOf(settings: ClockSettings, horizon: number): readonly TimedProperty[] {
   const { pollTicks, pollRetryTicks } = settings;
-  const pollsWithin = (name: string, ticks: number, isSynchronized: boolean) =>
-    within<Clock>(name, {
-      opens: (step) =>
-        sent(step, 'TimeRequest').flatMap(({ origin, dest }) => {
-          const hasReading = step.after && read(settings, step.after, origin) !== undefined;
-          return origin < horizon && hasReading === isSynchronized ? dest : [];
-        }),
-      closes: (step) => sent(step, 'TimeRequest').map(({ dest }) => dest),
-      ticks,
-    });
-  return [
-    containsTrueTime,
-    pollsWithin('a client polls every server again within `pollTicks`', pollTicks, true),
-    pollsWithin(
-      'a client without a reading does so within `pollRetryTicks`',
-      pollRetryTicks,
-      false,
-    ),
-  ];
+  const polls = within<Clock>('a client polls every server again within its period', {
+    opens: (step) =>
+      sent(step, 'TimeRequest')
+        .filter(({ origin }) => origin < horizon)
+        .map(({ dest }) => dest),
+    closes: (step) => sent(step, 'TimeRequest').map(({ dest }) => dest),
+    ticks: ({ slew }) => (slew === null ? pollRetryTicks : pollTicks),
+  });
+  return [containsTrueTime, polls];
 }

@@ -55,7 +55,10 @@ export const soak = defineSoak({
   ],
   runs: 8,
   ticks: 150,
-  stress: { build: (options, setting) => protocolFor({ ...setting, ...options }) },
+  stress: {
+    build: (options, { keys }) => protocolFor({ ...options, keys }),
+    keptOptions: { entriesMax: 'it decides which versions are bad' },
+  },
   bounds: {
     // Only the very first read waits for anything.
     recoveryTicks: (cluster) => stalenessTicks(cluster) + 2 * thinkTicks,

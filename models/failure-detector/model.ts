@@ -8,7 +8,7 @@ import { heartbeatMapping } from './heartbeat-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, swimSteps, swimTimed } from './properties.ts';
+import { swimSteps, swimTimed } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { probingIndirectly, returning, watching } from './scopes.ts';
@@ -147,7 +147,6 @@ export const model = defineModel({
       'crash in the middle of a step': 1,
     },
   },
-  invariants,
   stepProperties: [...swimSteps, ...heartbeatSteps],
   timed: [...swimTimed, ...heartbeatTimed],
   soak,

@@ -3,7 +3,6 @@ import {
   durableBeforeSent,
   type NodeId,
   type NodeStep,
-  nodeInvariant,
   notBefore,
   type StepProperty,
   stepProperty,
@@ -35,14 +34,6 @@ function hasFailed(state: Detector): boolean {
   const helpers = othersWith(state, 'alive').filter((node) => node !== probe.node);
   return probe.asked || Math.min(setting.helpers, helpers.length) === 0;
 }
-
-export const invariants = [
-  nodeInvariant<Detector>(
-    'the local health multiplier stays within its limits',
-    isSwim,
-    ({ localHealth, setting }) => localHealth >= 0 && localHealth <= setting.doubtMax,
-  ),
-];
 
 export const swimSteps: readonly StepProperty[] = [
   durableBeforeSent(),

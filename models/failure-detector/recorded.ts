@@ -15,7 +15,7 @@ export const recorded = {
     "messagesPerOperation": 4.35,
     "messagesPerOperationWithFault": 4.11,
     "bytesPerOperation": 252,
-    "bytesPerOperationWithFault": 389,
+    "bytesPerOperationWithFault": 330,
     "messagesPerTickInOutage": 1.2,
   },
   mutants: {

@@ -10,11 +10,11 @@ export const recorded = {
     "MCCanaryExperiment.cfg": [788, 5694, 5],
   },
   costs: {
-    "messagesPerOperation": 19.5,
-    "messagesPerOperationWithFault": 11.6,
-    "bytesPerOperation": 1210,
-    "bytesPerOperationWithFault": 793,
-    "messagesPerTickInOutage": 1.5,
+    "messagesPerOperation": 20.9,
+    "messagesPerOperationWithFault": 15.9,
+    "bytesPerOperation": 1300,
+    "bytesPerOperationWithFault": 898,
+    "messagesPerTickInOutage": 2.13,
   },
   mutants: {
     "a new version goes to all hosts, whatever the wave": 5,

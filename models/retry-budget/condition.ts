@@ -52,13 +52,6 @@ function wronglyAnswered(
 export const receiptOf = (output: Output): Receipt =>
   typeof output === 'number' ? { receipt: output } : output;
 
-function tooLate(steps: readonly Applied[]): readonly Wrong[] {
-  const body = doneTooLate(steps);
-  return body === undefined
-    ? []
-    : [['no work after the deadline', `${body} was executed after its client had timed out`]];
-}
-
 function tooManyAttempts(world: World): readonly Wrong[] {
   const [asked, made] = [world.history.length, attemptsMadeIn(world)];
   return lastPolicy(setupOf<Setup>(world)).retryCost * (made - asked) > asked
@@ -73,10 +66,10 @@ const clocks: Clocks = {
 };
 
 /**
- * The body of a call that was executed after its client had timed out. Without a clock any timer may fire at any time, so it counts
+ * A call that was executed after its client had timed out. Without a clock any timer may fire at any time, so it counts
  * only if the run is possible with steady clocks and timely messages.
  */
-function doneTooLate(steps: readonly Applied[]): string | undefined {
+function tooLate(steps: readonly Applied[]): readonly Wrong[] {
   const gone = new Set<string>();
   for (const [index, { event, node, before, effects }] of steps.entries()) {
     if (event.type === 'timer' && event.timer === 'timeout') {
@@ -90,9 +83,10 @@ function doneTooLate(steps: readonly Applied[]): string | undefined {
     )[0];
     if (late === undefined || !gone.has(late)) continue;
     const run = steps.slice(0, index + 1);
-    if (couldBeSteady(run, clocks, messagesIn(run))) return late;
+    if (couldBeSteady(run, clocks, messagesIn(run)))
+      return [['no work after the deadline', `${late} was executed after its client's timeout`]];
   }
-  return undefined;
+  return [];
 }
 
 const nameOf = ({ type, source, dest, number }: Message) => `${type} ${number} ${source} ${dest}`;

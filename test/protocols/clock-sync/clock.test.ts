@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
+import { newClock, poll, receiveReply } from '../../../impl/clock-sync/clock.ts';
 import { clockSync } from '../../../impl/clock-sync/clock-sync.ts';
 import { type Interval, intersection } from '../../../impl/clock-sync/marzullo.ts';
 import { clockSettings } from '../../../impl/clock-sync/options.ts';
@@ -42,6 +43,22 @@ test('a sample contains the true time when events fall between ticks, as on real
     return earliest <= Math.floor(real) && Math.floor(real) <= latest;
   });
   fc.assert(property, seeded);
+});
+
+test.each([
+  [[0], 'pollRetryTicks'],
+  [[0, 0], 'pollTicks'],
+  [[0, 0, 200], 'pollRetryTicks'],
+] as const)('after two servers in turn report %j, the period is %s', (times, period) => {
+  const settings = clockSettings({ timeServers });
+  const envelope = { type: 'TimeReply', dest: 'c', epoch: 1, error: 0, origin: 0 } as const;
+  let clock = newClock('c', 1);
+  for (const [index, time] of times.entries()) {
+    const reply = { ...envelope, source: `t${1 + (index % 2)}`, time };
+    clock = receiveReply(settings, clock, { reply, monotonic: 0 }) ?? clock;
+  }
+  const timer = poll(settings, clock, 0).effects.find((effect) => effect.kind === 'setTimer');
+  expect(timer?.ticks).toBe(settings[period]);
 });
 
 test.each([

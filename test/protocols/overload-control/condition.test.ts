@@ -1,12 +1,13 @@
 /** The clients' condition rejects wrong histories, and the next stronger condition does not hold. */
 import { expect, test } from 'vitest';
 import type { Condition, FinishedRun } from '../../../harness/conformance/condition.ts';
-import { arrive, crash, lose, played, timer, work } from '../../../harness/conformance/moves.ts';
+import { arrive, crash, lose, timer, work } from '../../../harness/conformance/moves.ts';
 import type { Move } from '../../../harness/conformance/scenario.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { NodeWorld, World } from '../../../harness/simulation/world.ts';
 import type { Outcome, Protocol } from '../../../impl/protocol.ts';
+import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { timelyAndAccurate } from '../../../models/overload-control/condition.ts';
 import { model } from '../../../models/overload-control/model.ts';
 import { doneIn, link } from '../../../models/overload-control/scopes.ts';
@@ -15,14 +16,8 @@ import { brokenByChance } from '../../generated-history.ts';
 
 const inside = work('door', 's1', 's2');
 
-function run(
-  moves: readonly (Event | Move)[],
-  protocol: Protocol = model.replay.protocol,
-): FinishedRun {
-  const result = played(createWorld(protocol, { link }), moves);
-  if (typeof result === 'string') throw new Error(result);
-  return result;
-}
+const run = (moves: readonly (Event | Move)[], protocol: Protocol = model.replay.protocol) =>
+  playedOrThrow(createWorld(protocol, { link }), moves);
 
 const brokenIn = (finished: FinishedRun) => {
   const verdict = timelyAndAccurate.judge(finished);

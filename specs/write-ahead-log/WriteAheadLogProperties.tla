@@ -49,7 +49,8 @@ CommittedNow == Once(CommittedIn, Durable(disk))
 AtomicInv ==
   \A p \in Page : Values[p] = None \/ Values[p] \in CommittedNow
 
-\* An acknowledged commit is durable.
+\* A commit is durable when it is acknowledged. A crash or a checkpoint erases
+\* the log in memory, so the time after that is left to DurableProp.
 DurableInv ==
   mode = "running" =>
     \A t \in Tx : (HasCommitted(log, t) /\ ~IsOpen(t)) => t \in CommittedNow

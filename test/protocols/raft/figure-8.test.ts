@@ -1,18 +1,18 @@
-/** The bug of figure 8 violates the invariant that the paper names, although a crash has erased the commit index. */
+/** The bug of figure 8 violates the invariants that the paper names, although a crash has erased the commit index. */
 import { expect, test } from 'vitest';
 import { bind } from '../../../harness/conformance/mapping/session.ts';
 import { createModuleGraph } from '../../../harness/conformance/mutants/module-graph.ts';
 import { applyPatches, loadCompiler } from '../../../harness/conformance/mutants/patch.ts';
 import { moduleHost } from '../../../harness/files.ts';
 import { loadFor } from '../../../harness/home.ts';
-import { createWorld, type Model, type Move } from '../../../harness/model-api.ts';
+import { crash, createWorld, type Model, type Move } from '../../../harness/model-api.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
 import { root } from '../../../scripts/repository.ts';
 import { isWhole } from '../../effort.ts';
 
 test.runIf(isWhole)(
-  'counting the copies of an old entry violates Leader Completeness',
+  'counting the copies of an old entry violates Leader Completeness and State Machine Safety',
   async () => {
     const { home, mutants, scenarios } = await locateModel('raft');
     const { code = [], demonstration } =
@@ -25,5 +25,7 @@ test.runIf(isWhole)(
     const { world } = playedOrThrow(createWorld(replay.protocol, replay.options), events as Move[]);
     const session = bind(await loadFor(home, replay.config), mapping, replay);
     expect(session.violatedInvariant(session.stateOf(world))).toBe('LeaderCompletenessInv');
+    const leaderless = playedOrThrow(world, [crash('s2')]).world;
+    expect(session.violatedInvariant(session.stateOf(leaderless))).toBe('StateMachineSafetyInv');
   },
 );

@@ -41,6 +41,10 @@ const verbs = {
 const scripts = `verify test lint format typecheck unused fuzz:consistency fuzz:tla fuzz:input corpus:record fuzz:temporal
   temporal:record fuzz:record readme check build bench`;
 
+const entryPoints = '. ./model ./concurrent ./concurrent/setup ./node ./protocols/* ./package.json';
+
+const raftValues = 'jsonSnapshot mapSnapshot nodeOptions raft replicatedStateMachine storeFor';
+
 const codes = '0 2 3 4 10 11 12 13 14 64 66 69 70 75 76 77 130 150 151 152 153 255';
 
 /** Words of a list that are not offered any more. */
@@ -55,6 +59,19 @@ test('a word that is not offered any more is named', () => {
 
 test('every value that was exported still is', async () => {
   expect(missing(values, Object.keys(await import('../harness/lockstep.ts')))).toEqual([]);
+});
+
+test('every entry point of the package is still there', () => {
+  const { exports: offered } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  expect(missing(entryPoints, Object.keys(offered))).toEqual([]);
+});
+
+test('Raft keeps its exports, and the modules that other protocols build on', async () => {
+  expect(missing(raftValues, Object.keys(await import('../impl/raft/raft.ts')))).toEqual([]);
+  expect(await import('../impl/raft/embedded-server.ts')).toHaveProperty('embeddedServer');
+  expect(await import('../impl/raft/replicated-state-machine.ts')).toHaveProperty(
+    'replicatedStateMachine',
+  );
 });
 
 test('every type that was exported still is', () => {

@@ -36,7 +36,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'read-consistency':
       'Every read sees a prefix of the Raft log, as fresh as its consistency level requires.',
     'chain-replication':
-      'Strong reads and writes are linearizable, and every up-to-date server has all acknowledged writes.',
+      'With an accurate failure detector, strong reads and writes are linearizable, and every up-to-date server has all acknowledged writes.',
     broadcast:
       'If any node delivers a message, all correct nodes deliver it, once and in causal order.',
     crdts: 'Replicas that have seen the same updates have the same state.',
@@ -100,7 +100,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'rate-limiter':
       'In any interval, all limiters together admit at most the rate plus a fixed burst, a share for each restart, and a fallback quota while the store is unreachable.',
     'merge-queue':
-      'Every commit of main passes the tests, and an approved change lands at most once, in order.',
+      'Every commit of main has passed the tests, and an approved change lands at most once, in order.',
     'progressive-rollout':
       'A version that fails while one wave bakes reaches no later wave, and is rolled back.',
     'trace-sampling':

@@ -1,10 +1,8 @@
 /** The input and the output of one step, for step properties and timed properties. */
 import type { Effect, Event, NodeStep, Outcome } from 'lockstep/model';
 
-interface StepIo {
-  readonly event: Event;
-  readonly effects: readonly Effect[];
-}
+type Output = { readonly effects: readonly Effect[] };
+type StepIo = Output & { readonly event: Event };
 
 type Typed = { readonly type: string };
 type OfType<Message, Type> = Extract<Message, { readonly type: Type }>;
@@ -16,7 +14,7 @@ export interface MessageReaders<Message extends Typed> {
     type: Type,
   ): OfType<Message, Type> | undefined;
   /** The messages of these types that the step sends. */
-  sent<Type extends Message['type']>(step: StepIo, ...types: Type[]): OfType<Message, Type>[];
+  sent<Type extends Message['type']>(step: Output, ...types: Type[]): OfType<Message, Type>[];
 }
 
 /** Typed readers for the messages of one protocol. */

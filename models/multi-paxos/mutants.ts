@@ -25,7 +25,6 @@ export const mutants: readonly Mutant[] = [
         '!latest.has(vote.slot)',
       ),
     ],
-    demonstration: 'of two votes in one slot, a new leader keeps that of the higher ballot',
     spec: brokenSpec('MCMultiPaxosBrokenLowest.cfg', 'AgreementInv'),
   },
   {

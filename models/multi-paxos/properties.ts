@@ -16,7 +16,7 @@ import type { Answer, Value } from '../../impl/lib/key-value.ts';
 import type { Message } from '../../impl/multi-paxos/message.ts';
 import type { MultiPaxosOptions } from '../../impl/multi-paxos/multi-paxos.ts';
 import type { Server } from '../../impl/multi-paxos/server.ts';
-import type { Command } from '../../impl/multi-paxos/store.ts';
+import { type Command, execute } from '../../impl/multi-paxos/store.ts';
 import { isTimer, messageReaders, persistsFirst } from '../lib/step-io.ts';
 import { durableOf } from './mapping.ts';
 
@@ -57,12 +57,13 @@ function storeOf(log: readonly Command[]): unknown {
 }
 
 const storeMatchesLog = stepProperty<Server>(
-  'the store is the result of the chosen log, with each request applied once',
+  'the store is the result of the chosen log, and a request that is chosen again would not change it',
   ({ before, after }) => before.store !== after.store || before.applied !== after.applied,
   ({ after: { store, applied }, world, node }) => {
     const { log } = durableOf(world, node);
     const actual = [[...store.values].sort(), [...store.sessions].sort()];
-    return applied === log.length && sameData(actual, storeOf(log));
+    const isIdempotent = log.slice(-3).every((command) => sameData(execute(store, command), store));
+    return applied === log.length && sameData(actual, storeOf(log)) && isIdempotent;
   },
 );
 
@@ -80,6 +81,22 @@ export const localStepProperties: readonly StepProperty[] = [
     ({ before, after }) => before.votes !== after.votes,
     ({ before, after }) =>
       [...before.votes.keys()].every((slot) => slot <= after.applied || after.votes.has(slot)),
+  ),
+  stepProperty<Server>(
+    'a new leader proposes the command of the highest ballot that its quorum has voted in',
+    ({ before, after }) => !isLeader(before) && isLeader(after),
+    (step) => {
+      const { role, votes } = step.before;
+      const promises = [
+        ...('promises' in role ? role.promises.values() : []),
+        received(step, 'Promise'),
+      ];
+      const known = [...votes.values(), ...promises.flatMap((one) => one?.votes ?? [])];
+      known.sort((one, other) => other.ballot - one.ballot);
+      return sent(step, 'Accept').every(({ slot, command }) =>
+        sameData(command, known.find((vote) => vote.slot === slot)?.command ?? command),
+      );
+    },
   ),
   stepProperty<Server>(
     'a server with a live leader makes no promise',

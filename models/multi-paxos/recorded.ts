@@ -16,12 +16,12 @@ export const recorded = {
   },
   mutants: {
     "a new leader ignores the reported votes": 9,
-    "a new leader takes any reported vote, not that of the highest ballot": "of two votes in one slot, a new leader keeps that of the higher ballot",
+    "a new leader takes any reported vote, not that of the highest ballot": "fuzz",
     "an acceptor accepts below its promise": 11,
     "a follower applies its own vote of an older ballot": 12,
     "a new leader does not learn the chosen prefix": 9,
     "a promise is sent before it is durable": 1,
     "a leader that receives nothing keeps sending heartbeats": "soak",
-    "a request that is chosen twice is applied twice": "a request that is chosen in two slots is applied once",
+    "a request that is chosen twice is applied twice": 1,
   },
 };

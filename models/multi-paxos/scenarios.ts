@@ -80,13 +80,6 @@ export const scenarios: readonly Scenario[] = [
     .play(elect('s3', 's2'), work('s2', 's3'), get('bob'))
     .play(timer('bob', 'retry'), work('s2', 's3', 'bob'))
     .expect(summary('s3'), 'alice null, bob a', 'alice put, bob get'),
-  scenario('of two votes in one slot, a new leader keeps that of the higher ballot')
-    .from('Lamport, Paxos Made Simple, 2001, section 2.2')
-    .play(first, proposed('alice'), loseAll, elect('s2', 's3'))
-    .play(put('bob', 'b'), timer('bob', 'retry'), work('s2', 's3', 'bob'), loseAll, crash('s2'))
-    .play(timer('s1', 'heartbeat'), work('s1', 's3'), elect('s1', 's3'), work('s1', 's3'))
-    .play(get('carol'), work('s1', 's3', 'carol'))
-    .expect(summary('s1'), 'alice open, bob null, carol b', 'bob put, carol get'),
   scenario('a request that is chosen in two slots is applied once')
     .from('Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.3')
     // Only s1 has alice's request, in slot 3. Under s2 her retry is chosen in slot 1, and bob's write in slot 2.

@@ -27,6 +27,7 @@ import {
   outcomeIsUnknownAfterPrepare,
   readsWaitForSafeTime,
   refusalEndsWait,
+  unknownCommitIsNotAcknowledged,
 } from './probes.ts';
 
 export const { sent, received } = messageReaders<Message>();
@@ -164,8 +165,8 @@ const repliesOf = (step: NodeStep<Server>) => [
 /** These read the clocks and the history variables of a simulated world. */
 export const stepProperties: readonly StepProperty[] = [
   ...localStepProperties,
-
   refusalEndsWait,
+  unknownCommitIsNotAcknowledged,
   grantsDiffer,
   readsWaitForSafeTime,
   outcomeIsUnknownAfterPrepare,

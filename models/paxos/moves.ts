@@ -1,9 +1,8 @@
 /** The moves of the scenarios with registers, and a summary of their outcomes. */
 
-import type { Event, FinishedRun, Move, Moves, NodeId } from 'lockstep/model';
+import { type Event, type FinishedRun, type Moves, type NodeId, overtake } from 'lockstep/model';
 import type { Operation, Value } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
-import type { Message } from '../../impl/paxos/message.ts';
 import { key as x } from './mapping.ts';
 import { call, format } from './workload.ts';
 
@@ -15,50 +14,30 @@ export const put = (node: NodeId, value: Value, key = x) => call(node, { type: '
 export const cas = (node: NodeId, from: Value, to: Value, key = x) =>
   call(node, { type: 'cas', key, from, to });
 
-/** The newest message of this type on each of these links. */
-function newest(type: Message['type'], links: readonly (readonly [NodeId, NodeId])[]): Move {
-  return ({ network }) =>
-    links.map(([source, dest]) => {
-      const message = network.inFlight.findLast(
-        (one) => one.type === type && one.source === source && one.dest === dest,
-      );
-      // If no such message is in flight, the event is impossible, and the scenario fails.
-      return { type: 'deliver', message: message ?? { type, source, dest } };
-    });
-}
-
 /** Delivers the client's request to these acceptors. */
 export const deliverRequests = (
   client: NodeId,
   type: 'Prepare' | 'Accept' | 'Remove',
   ...acceptors: readonly NodeId[]
-) =>
-  newest(
-    type,
-    acceptors.map((acceptor) => [client, acceptor]),
-  );
+) => acceptors.map((acceptor) => overtake(`${type} ${client} ${acceptor}`));
 
 /** Delivers the replies of these acceptors to the client. */
 export const deliverReplies = (
   client: NodeId,
   type: 'Promise' | 'Accepted' | 'Refused',
   ...acceptors: readonly NodeId[]
-) =>
-  newest(
-    type,
-    acceptors.map((acceptor) => [acceptor, client]),
-  );
+) => acceptors.map((acceptor) => overtake(`${type} ${acceptor} ${client}`));
 
 /** Phase 1 with these acceptors. */
 export const prepare = (client: NodeId, ...acceptors: readonly NodeId[]): Moves => [
-  deliverRequests(client, 'Prepare', ...acceptors),
-  deliverReplies(client, 'Promise', ...acceptors),
+  ...deliverRequests(client, 'Prepare', ...acceptors),
+  ...deliverReplies(client, 'Promise', ...acceptors),
 ];
 
 /** Phase 2 with these acceptors. */
 export const accept = (client: NodeId, ...acceptors: readonly NodeId[]): Moves => [
-  deliverRequests(client, 'Accept', ...acceptors),
-  deliverReplies(client, 'Accepted', ...acceptors),
+  ...deliverRequests(client, 'Accept', ...acceptors),
+  ...deliverReplies(client, 'Accepted', ...acceptors),
 ];
 
 /** Both phases, with the same acceptors. */

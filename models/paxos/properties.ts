@@ -5,6 +5,7 @@ import {
   keyOf,
   type NodeStep,
   nodeInvariant,
+  notBefore,
   sameData,
   stepProperty,
   within,
@@ -17,14 +18,11 @@ import type { Client } from '../../impl/paxos/client.ts';
 import type { CollectingAcceptor } from '../../impl/paxos/collector.ts';
 import type { Message, MessageOf, Proposal } from '../../impl/paxos/message.ts';
 import type { Register } from '../../impl/paxos/register.ts';
-import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 const { sent } = messageReaders<Message>();
 
 const isClient = (state: object): boolean => 'removals' in state;
-
-const isRemovalTimer = ({ event }: Pick<NodeStep, 'event'>): boolean =>
-  event.type === 'timer' && event.timer === 'removal';
 
 const sends = (type: Message['type']) => (step: NodeStep) => sent(step, type).length > 0;
 
@@ -73,6 +71,12 @@ export const invariants = [
     'a request begins at most attemptsMax ballots',
     isClient,
     ({ attempt, setting }) => (attempt?.count ?? 0) <= setting.attemptsMax,
+  ),
+  nodeInvariant<CollectingAcceptor>(
+    'a collector tracks only registers without a value',
+    (state) => 'ages' in state,
+    ({ ages, cells }) =>
+      [...ages.keys()].every((key) => valueAt(cells, key)?.accepted.register.value === null),
   ),
 ];
 
@@ -189,10 +193,16 @@ export const timed = [
       attempt && keyOf([attempt.ballot, attempt.phase.type, attempt.givesWay]),
     ticks: 80,
   }),
+  notBefore<Client>('a request gives way to a ballot with priority for 20 ticks', {
+    appliesTo: isClient,
+    pending: ({ attempt }) => attempt?.givesWay,
+    cancels: (step) => outcomeIn(step) !== undefined,
+    ticks: 20,
+  }),
   within<Client>('unfinished removals are retransmitted within removalTicks', {
     appliesTo: isClient,
     pending: ({ removals }) => removals.length > 0,
-    closes: isRemovalTimer,
+    closes: (step) => isTimer(step, 'removal'),
     ticks: ({ setting }) => setting.removalTicks,
   }),
 ];

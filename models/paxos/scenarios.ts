@@ -22,7 +22,7 @@ const rystsov = 'Rystsov, CASPaxos, 2018';
 const adopted: Moves = [
   cas('alice', null, 'a'),
   ...prepare('alice', 'a1', 'a2'),
-  deliverRequests('alice', 'Accept', 'a1'),
+  ...deliverRequests('alice', 'Accept', 'a1'),
   loseAll,
   ...complete(get('bob'), 'a1', 'a3'),
 ];

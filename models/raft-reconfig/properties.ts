@@ -12,12 +12,12 @@ import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
 import { react } from '../../impl/raft/node/reaction.ts';
 import { electionTicks, entryAt, lastIndex, type Server, termAt } from '../../impl/raft/server.ts';
 import type { Change } from '../../impl/raft-reconfig/change.ts';
-import { fires, isReady, isServer, leads } from '../raft/steps.ts';
+import { fires, isReady, isServer, leads, received } from '../raft/steps.ts';
 import { changed } from './object.ts';
 
 export const checks = (options: NodeOptions) => ({
   invariants: [latestConfiguration],
-  stepProperties: [...requests(options), campaigns(options)],
+  stepProperties: [...requests(options), campaigns(options), rollback(options)],
   timed: [removedLeader],
 });
 
@@ -47,6 +47,23 @@ const latestConfiguration = nodeInvariant<Node>(
     );
   },
 );
+
+/** Few runs overwrite a configuration, so each follower with an uncommitted one is also tried with the entry of a later leader. */
+const rollback = (options: NodeOptions) =>
+  stepProperty<Node>(
+    'a configuration is rolled back with its entry',
+    ({ after }) => isServer(after) && configurations(after.server).uncommitted > 0,
+    (step) => {
+      const [{ server }, message] = [step.after, received(step, 'AppendEntriesRequest')];
+      if (message === undefined) return true;
+      const [term, prevLogIndex] = [server.currentTerm + 1, server.commitIndex];
+      const position = { term, prevLogIndex, prevLogTerm: termAt(server, prevLogIndex) };
+      const entries = [{ term, command: 'NoOp' as const }];
+      return react(options, server, { ...message, ...position, entries }).every(({ state }) =>
+        sameData(state.configuration, configurations(state).all.at(-1)),
+      );
+    },
+  );
 
 /** No other change is in progress, the change applies, its new voters have caught up, and the leader reaches its quorums. */
 export function mayLog(server: Server, change: Change): boolean {

@@ -2,21 +2,13 @@
 import type { Effect, Event } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node/node-state.ts';
+import { messageReaders } from '../lib/step-io.ts';
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;
 
 export const isServer = (state: object): boolean => 'server' in state;
 
-export function sent<Type extends Message['type']>(
-  { effects }: { readonly effects: readonly Effect[] },
-  ...types: readonly Type[]
-): readonly MessageOf<Type>[] {
-  const messages: MessageOf<Type>[] = [];
-  for (const effect of effects)
-    if (effect.kind === 'send' && types.includes(effect.message.type as Type))
-      messages.push(effect.message as MessageOf<Type>);
-  return messages;
-}
+export const { sent } = messageReaders<Message>();
 
 export function received<Type extends Message['type']>(
   { event }: { readonly event: Event },

@@ -14,9 +14,9 @@ import {
 } from '../lib/atomic-commit.ts';
 import { manyInstances, perInstance } from '../lib/many-instances.ts';
 import { drawTransaction, transactionFor } from './settings.ts';
+import { resendTicks } from './timed.ts';
 import { decision } from './workload.ts';
 
-const resendTicks = 10;
 /** The operator aborts a transaction that is undecided for this long. It looks every 5 ticks. */
 const deadlineTicks = 40;
 /** Four messages in a row, and the client's pause. */

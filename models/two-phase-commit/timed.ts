@@ -2,7 +2,11 @@
 import { type Effect, within } from 'lockstep/model';
 import type { Coordinator } from '../../impl/two-phase-commit/coordinator.ts';
 import type { Participant } from '../../impl/two-phase-commit/participant.ts';
-import { partiesOf, ticks } from '../../impl/two-phase-commit/transaction.ts';
+import { partiesOf } from '../../impl/two-phase-commit/transaction.ts';
+
+/** The intervals that the README states. */
+export const resendTicks = 10;
+const inquiryTicks = 30;
 
 function addressees(effects: readonly Effect[], type: string): readonly string[] {
   return effects.flatMap((effect) =>
@@ -20,14 +24,15 @@ export const timed = [
         ...participants.filter((rm) => cooperative && rm !== self),
       ],
     closes: ({ effects }) => addressees(effects, 'Inquiry'),
-    ticks: ({ transaction }) => ticks.inquiry * transaction.participants.length,
+    ticks: ({ transaction: { cooperative, participants } }) =>
+      inquiryTicks * (cooperative ? participants.length : 1),
   }),
   within<Coordinator>('the coordinator asks again for a missing vote', {
     appliesTo: isCoordinator,
     pending: ({ phase, transaction, votes }) =>
       phase === 'collecting' && transaction.participants.filter((rm) => !votes.has(rm)),
     closes: ({ effects }) => addressees(effects, 'Prepare'),
-    ticks: ticks.resend,
+    ticks: resendTicks,
   }),
   within<Coordinator>('the coordinator repeats an unacknowledged commit', {
     appliesTo: isCoordinator,
@@ -35,6 +40,6 @@ export const timed = [
       phase === 'committed' &&
       partiesOf(transaction).filter((party) => !votes.has(party) && !acks.has(party)),
     closes: ({ effects }) => addressees(effects, 'Commit'),
-    ticks: ticks.resend,
+    ticks: resendTicks,
   }),
 ];

@@ -1,44 +1,20 @@
 /** The moves of the scenarios of the write-ahead log. */
-import type { Event, Move } from 'lockstep/model';
-import type { Message } from '../../impl/write-ahead-log/message.ts';
+import { arrive, type Move } from 'lockstep/model';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
 
 export const write =
   (client: string, values: Readonly<Record<string, string>>): Move =>
   () => [{ type: 'call', node: client, operation: { type: 'write', values } }];
-export const read =
-  (client: string, ...pages: readonly string[]): Move =>
-  () => [{ type: 'call', node: client, operation: { type: 'read', pages } }];
-export const giveUp =
-  (client: string): Move =>
-  () => [{ type: 'input', node: client, input: { type: 'give up' } }];
 export const timer =
   (name: string, node: string = storeName): Move =>
   () => [{ type: 'timer', node, timer: name }];
 export const synced =
-  (tag: string, outcome?: 'io error' | 'no space'): Move =>
-  () => [
-    { type: 'sync', node: storeName, tag, ...(outcome === undefined ? {} : { outcome }) } as const,
-  ];
-export const crash =
-  (kept?: Extract<Event, { type: 'crash' }>['kept']): Move =>
-  () => [{ type: 'crash', node: storeName, ...(kept === undefined ? {} : { kept }) }];
-export const restart: Move = () => [{ type: 'restart', node: storeName }];
+  (tag: string): Move =>
+  () => [{ type: 'sync', node: storeName, tag }];
+export const crash = (): Move => () => [{ type: 'crash', node: storeName }];
 
-const inTransit =
-  (what: 'deliver' | 'drop' | 'duplicate') =>
-  (type: string, source: string, dest: string, number?: number): Move =>
-  ({ network }) => {
-    const message = network.inFlight.find((one) => {
-      const isMeant = number === undefined || (one as Message).number === number;
-      return one.type === type && one.source === source && one.dest === dest && isMeant;
-    });
-    // If no such message is in flight, the event is impossible, and the scenario fails.
-    return [{ type: what, message: message ?? { type, source, dest } }];
-  };
-/** The oldest copy of this type from one to the other; of this transaction, if one is named. */
-export const deliver = inTransit('deliver');
-export const drop = inTransit('drop');
+export const deliver = (type: string, source: string, dest: string): Move =>
+  arrive(`${type} ${source} ${dest}`)[0] as Move;
 
 /** The syncs with which a new or restarted store rewrites its ring. */
 export const boot: readonly Move[] = [

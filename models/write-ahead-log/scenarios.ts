@@ -1,6 +1,16 @@
 /** Scenarios of the write-ahead log: commits, power failures, and a full log. */
 
-import { type FinishedRun, loseAll, type Scenario, scenario, synced } from 'lockstep/model';
+import {
+  call,
+  type FinishedRun,
+  giveUp,
+  lose,
+  loseAll,
+  restart,
+  type Scenario,
+  scenario,
+  synced,
+} from 'lockstep/model';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
 import {
   boot,
@@ -9,18 +19,16 @@ import {
   crash,
   cut,
   deliver,
-  drop,
   flushed,
   flushIfDue,
-  giveUp,
   hear,
   put,
-  read,
   ready,
-  restart,
   sync,
   write,
 } from './moves.ts';
+
+const read = (client: string, ...pages: readonly string[]) => call(client, { type: 'read', pages });
 
 function outcomes({ world }: Pick<FinishedRun, 'world'>): string {
   return world.history
@@ -44,7 +52,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('a crash in the middle of a transaction leaves none of its pages')
     .from('Gray 1978: the write-ahead rule')
     .play(ready, write('a', { p: 'a1', q: 'a1' }), put('a'), flushIfDue('p'), synced(storeName))
-    .play(crash(), giveUp('a'), loseAll, restart)
+    .play(crash(), giveUp('a'), loseAll, restart(storeName))
     .settle()
     .play(read('b', 'p', 'q'))
     .settle()
@@ -52,14 +60,14 @@ export const scenarios: readonly Scenario[] = [
   scenario('a page of an open transaction may be flushed as soon as its record is durable')
     .from('Mohan et al. 1992, section 1.1: steal')
     .play(ready, write('a', { p: 'a1' }), put('a'), sync, flushed('p'), crash())
-    .play(giveUp('a'), restart)
+    .play(giveUp('a'), restart(storeName))
     .settle()
     .play(read('a', 'p'))
     .settle()
     .expect(outcomes, 'a info no answer, a {"p":null}'),
   scenario('a long transaction fills the log, and is rolled back and tried again')
     .from('long transactions: Informix rolls them back at a high-water mark of the log, LTXHWM')
-    .play(ready, write('a', { p: 'a1' }), put('a'), drop('Commit', 'a', storeName))
+    .play(ready, write('a', { p: 'a1' }), put('a'), lose('Commit a'))
     .play(write('b', { q: 'b1', r: 'b1' }), put('b'), put('b'), commit('b'), sync)
     .play(hear('b'), write('b', { r: 'b2' }), put('b'), commit('b'), sync, hear('b'))
     .play(write('b', { r: 'b3' }), put('b'), commit('b'), sync, hear('b'))
@@ -74,7 +82,7 @@ export const scenarios: readonly Scenario[] = [
     ),
   scenario('an acknowledged commit survives a crash before any page is written')
     .from('Mohan et al. 1992, section 1.2: no force')
-    .play(ready, committing('a', 'p'), sync, hear('a'), crash(), restart, boot)
+    .play(ready, committing('a', 'p'), sync, hear('a'), crash(), restart(storeName), boot)
     .play(read('b', 'p'), deliver('Read', 'b', storeName), hear('b'))
     .expect(outcomes, 'a null, b {"p":"a1"}'),
 ];

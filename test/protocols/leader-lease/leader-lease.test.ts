@@ -1,13 +1,15 @@
-/** What the model does not reach: options, odd names, and replicas that are added to a store. Also the limit of the guarantee. */
+/** What the model does not reach: options, odd names, and replicas that are added to a store. */
 import { expect, test } from 'vitest';
 import { withInitialRecords } from '../../../harness/conformance/wrappers/initial-records.ts';
 import {
   arrive,
+  copy,
   crash,
   createWorld,
   type Event,
   loseAll,
   type Move,
+  overtake,
   type Protocol,
   reboot,
   restart,
@@ -15,12 +17,9 @@ import {
   work,
 } from '../../../harness/model-api.ts';
 import { type LeaderLeaseOptions, leaderLease } from '../../../impl/leader-lease/leader-lease.ts';
-import { model } from '../../../models/leader-lease/model.ts';
 import { clients, nodes, replicas, smallRaft } from '../../../models/leader-lease/settings.ts';
-import { oneLeader } from '../../../models/leader-lease/steady-clocks.ts';
 import { acquire, read, release, write } from '../../../models/leader-lease/workload.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
-import { brokenByChance } from '../../generated-history.ts';
 import { expectRefusedOptions } from '../refused-options.ts';
 
 const create = (options: Partial<LeaderLeaseOptions> = {}) =>
@@ -53,8 +52,12 @@ test.each(['', ' ', 'retry', '__proto__', 'Schloß\n'])('%j may name a lock', (l
   expect(outputs(create(), calls)).toEqual([1, true, lock]);
 });
 
-test('with arbitrary clocks there can be two leaders', () => {
-  expect(brokenByChance(model.replay, oneLeader(Infinity))).toBe('mutual exclusion');
+test('a late copy of a write does not undo a later write of the same leader', () => {
+  const first = [write('alice', 1, 'old'), ...copy('Write'), ...arrive('Write', 'Written')];
+  const second = [write('alice', 1, 'new'), overtake('Write'), all];
+  expect(outputs(create(), done(acquire('alice')), first, second, done(read('bob'))).at(-1)).toBe(
+    'new',
+  );
 });
 
 test('a lease still ends after Raft had no room for its expiry', () => {

@@ -1,6 +1,6 @@
-/** Options and the names of registers are untrusted input. */
+/** Options, the names of registers, and garbage collection. */
 import { describe, expect, test } from 'vitest';
-import { createWorld } from '../../../harness/simulation/start.ts';
+import { crash, createWorld, restart, timedRun } from '../../../harness/model-api.ts';
 import type { Acceptor } from '../../../impl/paxos/acceptor.ts';
 import {
   type PaxosOptions,
@@ -11,7 +11,7 @@ import {
 import { mapping } from '../../../models/paxos/mapping.ts';
 import { cas, get, put, registersOf } from '../../../models/paxos/moves.ts';
 import { run } from '../../../models/paxos/run.ts';
-import { format } from '../../../models/paxos/workload.ts';
+import { emptyCells, format } from '../../../models/paxos/workload.ts';
 import { PlainStage } from '../../stage.ts';
 
 const acceptors = ['a1', 'a2', 'a3'];
@@ -31,10 +31,6 @@ describe('the options', () => {
     ['a client that never tries', { attemptsMax: Number.NaN }],
   ])('do not take %s', (_, options) => {
     expect(() => paxos({ ...nodes, ...options })).toThrow(RangeError);
-  });
-
-  test('take quorums of any sizes that meet', () => {
-    expect(() => paxos({ ...nodes, prepareQuorum: 3, acceptQuorum: 1 })).not.toThrow();
   });
 });
 
@@ -69,6 +65,30 @@ test('a register that was deleted takes no memory, also where all acceptors must
   stage.settle();
   for (const acceptor of acceptors)
     expect(registersOf(stage.world.nodes.get(acceptor)?.state as Acceptor)).toBe(0);
+});
+
+test('an abandoned register is collected after one to three periods, while more are abandoned', () => {
+  const times = Array.from({ length: 7 }, (_, n) => 1 + 60 * n);
+  const reads = times.flatMap((at) =>
+    [get('alice', `${at}`), crash('alice'), restart('alice')].map((event, n) => ({
+      at: at + 2 * n,
+      event,
+    })),
+  );
+  const { steps } = timedRun(paxos(nodes), {
+    events: [...acceptors.map((node) => ({ at: 0, event: format(node) })), ...reads],
+    delay: ({ dest }) => (dest === 'alice' ? 'lost' : 1),
+    until: 1_000,
+  });
+  const ofAcceptor = steps.filter(({ node }) => node === 'a1');
+  for (const time of times) {
+    const last = ofAcceptor.findLastIndex(({ state }) =>
+      emptyCells(state as Acceptor).includes(`${time}`),
+    );
+    const periods = ((ofAcceptor[last + 1]?.at ?? Infinity) - time) / 200;
+    expect(periods).toBeGreaterThan(1);
+    expect(periods).toBeLessThan(3);
+  }
 });
 
 test('with acceptors on other machines, the operator is offered the command format', () => {

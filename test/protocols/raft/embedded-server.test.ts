@@ -76,3 +76,10 @@ test.each<[string, string, (Move | Event)[], RegExp]>([
   const state = world.nodes.get(node)?.state as Hosted<readonly string[]>;
   expect(state.host.join(' ')).toMatch(events);
 });
+
+test('an input is ignored if the host takes none', () => {
+  const { input: _, ...plain } = host;
+  const program = embeddedServer(machine, plain, { servers, clients: [], ...sizes });
+  const { world } = playedOrThrow(createWorld(protocol), [all]);
+  expect(program.input?.(world.nodes.get('s1')?.state as never, 'a')).toBe(undefined);
+});

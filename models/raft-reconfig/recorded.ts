@@ -13,12 +13,12 @@ export const recorded = {
     "MCRaftReconfigRefineJointLarge.cfg": [265, 936, 27],
   },
   costs: {
-    "messagesPerOperation": 23.2,
-    "messagesPerOperationWithFault": 20.6,
-    "bytesPerOperation": 3030,
-    "bytesPerOperationWithFault": 2630,
+    "messagesPerOperation": 23.8,
+    "messagesPerOperationWithFault": 22.8,
+    "bytesPerOperation": 3040,
+    "bytesPerOperationWithFault": 2720,
     "messagesPerTickInOutage": 0.045,
-    "messagesPerTickAtRest": 1,
+    "messagesPerTickAtRest": 0.75,
   },
   mutants: {
     "a new leader changes the membership before it has committed an entry": 1,

@@ -50,8 +50,10 @@ export const soak = defineSoak<Drawn>({
       initialWindow: fc.constantFrom(1, 2, 4),
     }),
   cluster: (drawn) => clusterOf(settingOf(drawn)),
-  load({ random, sequence }) {
-    const length = random.below(packetsMax * small.packetBytes + 1);
+  load({ random, sequence, stress }) {
+    // Under a long delay, a user gives up before the second round trip ends.
+    const packets = stress === 'long delay' ? 1 : packetsMax;
+    const length = random.below(packets * small.packetBytes + 1);
     return { type: 'transfer', bytes: `${sequence}.`.repeat(length).slice(0, length) };
   },
   thinkTicks: ({ random }) => (random.chance(0.15) ? [least, 2 * least] : [0, 2]),
@@ -62,7 +64,7 @@ export const soak = defineSoak<Drawn>({
   recoversFrom: ['network outage', 'node down'],
   runs: 4,
   condition: true,
-  stress: { build: clusterOf },
+  stress: { build: clusterOf, adaptsToDelay: true },
   bounds: {
     recoveryTicks: (drawn) => 3 * transferTicks(drawn),
     failoverTicks: (drawn) => 2 * transferTicks(drawn),

@@ -205,6 +205,24 @@ export const stepProperties = [
         );
       }),
   ),
+  stepProperty<Primary>(
+    'a primary notifies its secondaries of a change',
+    ({ event, before, after }) => event.type === 'call' && after.served !== before.served,
+    (step) =>
+      [...step.after.setting.zones.values()]
+        .flatMap(([primary, ...secondaries]) => (primary === step.node ? secondaries : []))
+        .every((node) =>
+          sent(step, 'Notify').some(
+            ({ dest, serial }) => dest === node && serial === step.after.served.serial,
+          ),
+        ),
+  ),
+  stepProperty<Secondary>(
+    'a notification of a newer serial starts a transfer, and never restarts one',
+    (step) => (received(step, 'Notify')?.serial ?? 0) > step.before?.staged?.serial,
+    ({ before: { isWaiting, number, refreshes, setting }, after }) =>
+      isWaiting ? after.number === number : after.isWaiting || refreshes >= setting.refreshesMax,
+  ),
   stepProperty<Secondary>(
     "a secondary's request ends when it times out",
     (step) => isTimer(step, 'refresh') && step.before.isWaiting,

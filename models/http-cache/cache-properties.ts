@@ -183,6 +183,12 @@ function invalidates(step: Step): boolean {
   return !step.after.pages.has(uri) && fills.every(({ good }) => !good);
 }
 
+function evictsOldest({ before, after }: Step): boolean {
+  const uris = [...before.queue.values()];
+  const kept = uris.slice(uris.length < before.setting.capacity ? 0 : 1);
+  return sameData([...after.queue.values()].slice(0, -1), kept);
+}
+
 const ends = (step: Step): boolean => isCache(step) && endedIn(step) !== undefined;
 const handles = (step: Step): boolean =>
   isCache(step) && (arrivedIn(step) ?? endedIn(step)) !== undefined;
@@ -208,6 +214,11 @@ export const cacheProperties: readonly StepProperty[] = [
     'a response is stored as RFC 9111 allows, and never as younger than it is',
     ends,
     storesOnlyWhatItMay,
+  ),
+  stepProperty<Cache>(
+    'a new page joins the end of the eviction queue, and a full cache evicts its head',
+    (step) => ends(step) && [...step.after.pages.keys()].some((uri) => !step.before.pages.has(uri)),
+    evictsOldest,
   ),
   stepProperty(
     'a successful write removes its page, and spoils the fills in flight',

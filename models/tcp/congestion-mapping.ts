@@ -7,7 +7,7 @@ import {
   type World,
 } from 'lockstep/model';
 import { connectionOf } from './mapping.ts';
-import { gap } from './steps.ts';
+import { gap, isRto } from './steps.ts';
 
 const spec = defineSignature({
   module: 'TcpCongestion',
@@ -63,7 +63,7 @@ function stepped({ event, before, after }: MappingContext): readonly Action[] {
     connectionOf(before, 'alice')?.acked ?? 0,
     connectionOf(after, 'alice')?.acked ?? 0,
   );
-  const isTimeout = event.type === 'timer' && from.flight > 0;
+  const isTimeout = isRto(event) && from.flight > 0;
   const inNetwork = isTimeout ? 0 : Math.max(0, from.flight - from.lost - acked);
   const sent = to.flight - to.lost - inNetwork;
   const sends: readonly Action[] = sent === 0 ? [] : [['Send', sent]];

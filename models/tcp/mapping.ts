@@ -17,7 +17,7 @@ import type { Segment } from '../../impl/tcp/segment.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 import { cached } from '../lib/cached.ts';
 import { reusing } from '../lib/reusing.ts';
-import { gap, sizeOf } from './steps.ts';
+import { gap, isRto, sizeOf } from './steps.ts';
 
 const spec = defineSignature({
   module: 'TcpStream',
@@ -115,7 +115,7 @@ function stepped({ event, node, before, after }: MappingContext): Mapped {
   const isWatched = arrived?.port === watched;
   const written = to.written.slice(from.written.length);
   const sends = Array.from({ length: to.sent - from.sent }, (_, index): Action => {
-    return event.type === 'timer' && index === 0 ? ['Probe'] : ['Send'];
+    return isRto(event) && index === 0 ? ['Probe'] : ['Send'];
   });
   return [
     ...written.map((item): Action => (item === end ? ['Close'] : ['Write'])),

@@ -54,6 +54,7 @@ export const model = defineModel({
     ...brokenConfigs({
       'MCTcpStreamBrokenOldWindow.cfg': 'WindowStaysProp',
       'MCTcpRetransmissionBrokenPartialAck.cfg': 'RecoveryContinuesInv',
+      'MCTcpRetransmissionBrokenKarn.cfg': 'KarnInv',
       'MCTcpRetransmissionBrokenLostSyn.cfg': 'SlowPathProp',
       'MCTcpCongestionBrokenFalseLoss.cfg': 'ReduceOncePerWindowProp',
     }),

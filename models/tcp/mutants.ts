@@ -75,21 +75,6 @@ export const mutants: readonly Mutant[] = [
     demonstration: 'three duplicate ACKs trigger a fast retransmit',
   },
   {
-    name: 'a retransmitted segment gives an RTT sample',
-    source: 'Karn and Partridge, SIGCOMM 1987',
-    harm: 'The RTO includes the time of the timeout, so each later loss stalls the writer for longer.',
-    code: [
-      patch(sender, 'retransmit', 'afterRetransmission(connection.time)', 'connection.time'),
-      patch(
-        sender,
-        'expire',
-        'afterTimeout(before.time, context.setting.timeout)',
-        '{ ...before.time, ...afterTimeout(before.time, context.setting.timeout) }',
-      ),
-    ],
-    spec: brokenSpec('MCTcpRetransmissionBrokenKarn.cfg', 'KarnInv'),
-  },
-  {
     name: 'sequence numbers are compared without wrapping around',
     source: 'RFC 9293, section 3.4: all arithmetic is modulo 2^32',
     harm: 'A connection hangs when its sequence numbers pass the largest value.',

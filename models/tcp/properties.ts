@@ -21,6 +21,7 @@ import {
   find,
   gap,
   isOpening,
+  isRto,
   isZeroWindow,
   nameIn,
   sentIn,
@@ -107,15 +108,22 @@ function segmentRules(
   to: Connection,
   { before, event, effects }: NodeStep<Host>,
 ): true | string {
-  const { bufferBytes, segmentBytes } = before.context.setting;
+  const { bufferBytes, segmentBytes, timeout } = before.context.setting;
   const [arrived, sent] = [arrivedIn(event), sentIn(effects)];
   const room = bufferBytes - gap(to.unread, to.expected);
   const isAccepted = arrived !== undefined && verdictOn(arrived, from, before) === 'accept';
+  // An ACK may be delayed by 0.5 s, which is half of the minimum RTO (RFC 9293, section 3.8.6.3).
+  const isDelayed = effects.some(
+    (one) => one.kind === 'setTimer' && 2 * one.ticks <= timeout.least,
+  );
   const isReopened = isZeroWindow(from) && !isZeroWindow(to) && to.acked !== from.next;
   return allOf({
     'a segment has at most MSS bytes': sent.every(({ bytes }) => bytes.length <= segmentBytes),
-    'data and FIN are acknowledged':
-      !isAccepted || sizeOf(arrived) === 0 || sent.some(({ ack }) => ack === to.expected),
+    'data and FIN are acknowledged, and at once if they are out of order':
+      !isAccepted ||
+      sizeOf(arrived) === 0 ||
+      (isDelayed && sizeOf(arrived) === gap(from.expected, to.expected)) ||
+      sent.some(({ ack }) => ack === to.expected),
     'an acknowledgement is not acknowledged':
       !isAccepted || sizeOf(arrived) > 0 || sent.every(({ type }) => type !== 'Ack'),
     'an acknowledgement has a number that the peer accepts': sent.every(
@@ -138,7 +146,7 @@ function rtoRules(
   { event, before }: NodeStep<Host>,
 ): true | string {
   const { now = 0, setting } = before.context;
-  if (event.type === 'timer')
+  if (isRto(event))
     return to.time.timeout === Math.min(2 * time.timeout, setting.timeout.most) || 'no backoff';
   if (time.measured === undefined || gap(time.measured.end, to.acked) < 0)
     return sameData(to.time.smoothed, time.smoothed) || 'SRTT changes without a sample';
@@ -175,7 +183,7 @@ function congestionRules(from: Connection, to: Connection, step: NodeStep<Host>)
         cwnd === (from.recover === undefined ? initialWindow : 1),
     });
   const [flight, acked] = [gap(from.acked, from.next), gap(from.acked, to.acked)];
-  const isTimeout = step.event.type === 'timer' && !isZeroWindow(from);
+  const isTimeout = isRto(step.event) && !isZeroWindow(from);
   const isFull = flight - was.lost >= was.window.cwnd * segmentBytes;
   const isSlowStart = was.phase !== 'recovery' && was.window.cwnd < was.window.ssthresh;
   const isIdle = flight === 0 && now - (was.lastAck ?? now) > from.time.timeout;

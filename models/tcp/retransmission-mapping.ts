@@ -14,7 +14,7 @@ import type { Host } from '../../impl/tcp/host.ts';
 import { environmentStutters } from '../lib/environment-stutters.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
 import { connectionOf } from './mapping.ts';
-import { gap, isOpening, isZeroWindow, sentIn, sizeOf } from './steps.ts';
+import { gap, isOpening, isRto, isZeroWindow, sentIn, sizeOf } from './steps.ts';
 import { hostOf } from './workload.ts';
 
 const spec = defineSignature({
@@ -50,7 +50,7 @@ function retransmitted({ effects }: MappingContext, was: Connection, is: Connect
 
 function reaction(context: MappingContext, was: Connection, is: Connection): Actions {
   const end = retransmitted(context, was, is);
-  if (context.event.type === 'timer') return [['Timeout', end]];
+  if (isRto(context.event)) return [['Timeout', end]];
   if (isOpening(was)) return isOpening(is) ? [] : [['Establish']];
   const acked = gap(was.acked, is.acked);
   if (acked > 0) return [['Ack', acked, end, Math.floor(is.time.timeout)]];
@@ -64,7 +64,7 @@ function stepped(context: MappingContext): Actions {
   if (was === is) return [];
   if (is === undefined) return [['Drop']];
   if (was === undefined) return [['SendSyn']];
-  if (context.event.type === 'timer' && isZeroWindow(was)) return [['Probe']];
+  if (isRto(context.event) && isZeroWindow(was)) return [['Probe']];
   const bytes = gap(was.next, is.next);
   const hasClock = hostOf(context.after, 'alice')?.context.now !== undefined;
   const sends: Actions = bytes > 0 ? [['Send', bytes, hasClock]] : [];

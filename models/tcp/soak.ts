@@ -48,7 +48,8 @@ function load(view: SoakClientView<Drawn>): Operation | undefined {
   if (type === 'write') return { type: 'close', ...name };
   if (client === 'alice' && hasEnded) return undefined;
   if (type !== 'connect' && !hasEnded) return { type: 'read', ...name };
-  const window = setting.segments * setting.segmentBytes;
+  // Beyond the longest RTO, a round trip carries only a segment or two.
+  const window = (view.stress === 'long delay' ? 2 : setting.segments) * setting.segmentBytes;
   const length = window + random.below(window);
   return { type: 'write', ...name, bytes: `${sequence}.`.repeat(length).slice(0, length) };
 }
@@ -109,7 +110,7 @@ export const soak = defineSoak<Drawn>({
   successesMin: 10,
   stepProperties,
   condition: true,
-  stress: { build: tcp },
+  stress: { build: tcp, adaptsToDelay: true },
   bounds: {
     recoveryTicks,
     failoverTicks: sessionTicks + 8 * timeout.most,

@@ -35,6 +35,10 @@ export function sentIn(effects: readonly Effect[]): readonly Segment[] {
 export const arrivedIn = (event: Event): Segment | undefined =>
   event.type === 'deliver' ? (event.message as Segment) : undefined;
 
+/** The expiry of a retransmission timer. */
+export const isRto = (event: Event): boolean =>
+  event.type === 'timer' && event.timer.startsWith('again ');
+
 /** The connection that an event concerns. */
 export function nameIn(event: Event, { openCall }: Host): SocketId | undefined {
   if (event.type === 'call') return event.operation as Operation;

@@ -13,6 +13,7 @@ import {
 } from 'lockstep/model';
 import type { Connection } from '../../impl/tls/connection.ts';
 import type { Host } from '../../impl/tls/host.ts';
+import { finishedKey } from '../../impl/tls/key-schedule.ts';
 import type { Content, Handshake, Message } from '../../impl/tls/message.ts';
 import type { Operation } from '../../impl/tls/tls.ts';
 import { outcomeIn } from '../lib/step-io.ts';
@@ -117,6 +118,12 @@ function failsAfterServerHello(step: Step): boolean {
   return outcome.reason !== 'illegal_parameter';
 }
 
+/** Whether the host would drop the connection if this message arrived. */
+function aborts({ world, node }: Step, host: Host, message: Message): boolean {
+  const { state = host } = world.protocol.program(node).receive(host, message) ?? {};
+  return !(state as Host).connections.has(message.connection);
+}
+
 export const stepProperties: readonly StepProperty[] = [
   stepProperty<Host>(
     'the next record is accepted, unless it is fatal or too much',
@@ -148,16 +155,32 @@ export const stepProperties: readonly StepProperty[] = [
     'a record that breaks the rules of the handshake would abort the connection',
     (step) => isNextRecord(step) || isConnected(step),
     (step) =>
-      illegalVariants(messageIn(step) as Message).every((variant) => {
-        const result = step.world.protocol.program(step.node).receive(step.before, variant);
-        return !((result?.state ?? step.before) as Host).connections.has(variant.connection);
-      }),
+      illegalVariants(messageIn(step) as Message).every((one) => aborts(step, step.before, one)),
   ),
   stepProperty<Host>(
-    'after the handshake, a record that fails to decrypt aborts the connection',
+    'a correct Finished under the 0-RTT key would abort the connection',
+    (step) => isHello(step) && endsOf(step)[1]?.early === 'taken',
+    (step) => {
+      const { handshake, reads } = endsOf(step)[1] as Connection;
+      if (handshake?.role !== 'server' || reads === undefined) return true;
+      const mac = symbolic.mac(
+        finishedKey(symbolic, handshake.traffic),
+        symbolic.hash(handshake.transcript),
+      );
+      const sealed = symbolic.seal(reads.traffic, reads.number, [{ type: 'Finished', mac }]);
+      const records = [{ type: 'sealed', sealed } as const];
+      return aborts(step, step.after, {
+        ...(messageIn(step) as Message),
+        type: 'Finished',
+        records,
+      });
+    },
+  ),
+  stepProperty<Host>(
+    'a record that fails to decrypt aborts the connection, unless it may be rejected 0-RTT data',
     (step) => {
       const [was] = endsOf(step);
-      const isOpen = was?.reads !== undefined && was.handshake === undefined;
+      const isOpen = was?.reads !== undefined && (!was.handshake || was.early !== 'ignored');
       return isOpen && messageIn(step)?.records[0]?.type === 'sealed' && !isNextRecord(step);
     },
     (step) => endsOf(step)[1] === undefined,

@@ -18,7 +18,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'idempotency-keys':
       'A retried request takes effect at most once, and gets the same response until its key expires.',
     'link-abstractions':
-      'Over a fair-loss network, each message is delivered exactly once, and none can be forged.',
+      'Over a fair-loss network, each message is delivered exactly once unless its sender crashes, and none can be forged.',
     'failure-detector':
       'Every crashed node is eventually detected. Once the network is timely, no live node stays suspected.',
     'clock-sync':
@@ -71,7 +71,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'dns-load-balancing':
       'A name never goes back to an older plan or to an empty record set, however long an enactor is delayed.',
     'l4-load-balancer':
-      'A connection keeps its backend when either the pool or the routes change, and a SYN flood evicts no established connection.',
+      'A tracked connection keeps its backend when either the routes or the other backends change, and a SYN flood evicts no established connection.',
     'load-balancer':
       'A request that is unsafe to retry runs at most once, and no request reaches a removed backend.',
     'primary-backup':

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { played, work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
+import { emptyCache, store } from '../../../impl/dns-resolution/cache.ts';
 import { dnsResolution } from '../../../impl/dns-resolution/dns-resolution.ts';
 import { isWithin } from '../../../impl/dns-resolution/message.ts';
 import { withFailure } from '../../../impl/dns-resolution/name-servers.ts';
@@ -97,4 +98,10 @@ test('the last eight servers that failed are remembered, the latest last', () =>
     [],
   );
   expect(failures.join('')).toBe('defghicj');
+});
+
+test('a full cache evicts the entry that was stored first', () => {
+  const entry = { record: { name: '', content: address(''), ttl: 1, serial: 0 }, until: 1 };
+  const { entries } = [...'acbad'].reduce((all, key) => store(all, [key, entry], 3), emptyCache);
+  expect([...entries.keys()].sort().join('')).toBe('abd');
 });

@@ -51,12 +51,6 @@ describe('fields', () => {
 });
 
 describe('dates', () => {
-  test('are read and written as in RFC 9110, 5.6.7', () => {
-    expect(parseDate(sunday)).toBe(784_111_777);
-    expect(formatDate(784_111_777)).toBe(sunday);
-    expect(formatDate(0)).toBe('Thu, 01 Jan 1970 00:00:00 GMT');
-  });
-
   test('are read in the two obsolete formats', () => {
     const weekday = new Intl.DateTimeFormat('en', { weekday: 'long', timeZone: 'UTC' });
     const seconds = fc.integer({ min: 0, max: Date.UTC(2070, 0) / 1000 - 1 });
@@ -77,7 +71,7 @@ describe('dates', () => {
   test('agree with those of JavaScript, from 1970 to 9999', () => {
     const seconds = fc.integer({ min: 0, max: 253_402_300_799 });
     const leapDays = [951_782_400, 4_107_542_400, 1_735_689_599, 1_709_251_199];
-    for (const date of [...leapDays, ...fc.sample(seconds, { seed: 5, numRuns: 2_000 })]) {
+    for (const date of [0, ...leapDays, ...fc.sample(seconds, { seed: 5, numRuns: 2_000 })]) {
       const text = new Date(date * 1000).toUTCString();
       expect(formatDate(date)).toBe(text);
       expect(parseDate(text)).toBe(date);

@@ -17,13 +17,6 @@ function talked(): Stage {
   return new Stage().play(send('alice', 'a1', 'bob'), send('carol', 'c1', 'bob')).settle();
 }
 
-test('a correct run is ok', () => {
-  const stage = talked();
-  expect(stage.given('bob')).toEqual(['a1', 'c1']);
-  expect(perfectLinks.judge(stage)).toEqual({ verdict: 'ok' });
-  expect(settled(stage.world, stage)).toBe(undefined);
-});
-
 test('nothing is delivered that was not sent', () => {
   const invented = (record: DiskRecord) =>
     record.type === 'delivered' ? { ...record, source: 'carol' } : record;

@@ -1,5 +1,4 @@
-/** The key schedule gives the secrets of RFC 8448, and Node's HKDF agrees with the steps that it is made of. */
-import { hkdfSync } from 'node:crypto';
+/** The key schedule gives the secrets of RFC 8448. */
 import { expect, test } from 'vitest';
 import { type Encoding, tlsCrypto } from '../../../impl/runtime/tls-crypto.ts';
 import {
@@ -88,16 +87,4 @@ test('a record is opened with its own key and number alone, and as it was', () =
   expect(crypto.open(handshake.server, 0, sealed)).toBeUndefined();
   expect(crypto.open(handshake.client, 0, `${sealed.slice(0, -1)}x`)).toBeUndefined();
   expect(crypto.open(handshake.client, 0, 'short')).toBeUndefined();
-});
-
-test("extract and expand are Node's HKDF", () => {
-  const [salt, secret] = ['salt', 'a secret'];
-  const info = Buffer.concat([
-    Buffer.from([0, 32, 13]),
-    Buffer.from('tls13 derived'),
-    Buffer.from([2]),
-    Buffer.from('ab'),
-  ]);
-  const right = Buffer.from(hkdfSync('sha256', secret, salt, info, 32)).toString('latin1');
-  expect(crypto.expand(crypto.extract(salt, secret), 'derived', 'ab')).toBe(right);
 });

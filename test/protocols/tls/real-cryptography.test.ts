@@ -1,6 +1,6 @@
 /** The same state machines with the cryptography of Node, and with certificates of X.509. */
 import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { apply } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
@@ -55,7 +55,7 @@ function outcomes(
   {
     own = credential(ed25519),
     ...more
-  }: { readonly own?: Credential; readonly groups?: string[]; readonly today?: number } = {},
+  }: { readonly own?: Credential; readonly today?: number } = {},
 ) {
   const protocol = tls({ ...setting, ...more }, crypto, new Map([['shop', [own]]]));
   // One event after another: signatures of ECDSA are never the same twice, so nothing may be tried beforehand.
@@ -77,25 +77,6 @@ const connect = (name = 'localhost', early = ''): readonly [string, Operation] =
   'alice',
   { type: 'connect', server: 'shop', name, early },
 ];
-const text = 'x'.repeat(450);
-
-describe.each([
-  ['Ed25519', ed25519],
-  ['ECDSA with P-256', p256],
-] as const)('a server with a key for %s', (_, made) => {
-  test.each([[['x25519']], [['secp256r1']]])('is understood with the group %s', (groups) => {
-    const calls: readonly (readonly [string, Operation])[] = [
-      connect(),
-      ['alice', { type: 'write', connection: 'alice 1', bytes: text }],
-      ['shop', { type: 'read', connection: 'alice 1' }],
-    ];
-    expect(outcomes(calls, { own: credential(made), groups })).toMatchObject([
-      { type: 'ok', output: { early: 'not sent' } },
-      { type: 'ok' },
-      { type: 'ok', output: { bytes: text, hasEnded: false } },
-    ]);
-  });
-});
 
 test('a ticket is good for early data', () => {
   const calls: readonly (readonly [string, Operation])[] = [

@@ -25,7 +25,6 @@ export const recorded = {
     "a reset is accepted with any sequence number": 1,
     "a zero window is never probed": 11,
     "the highest received byte is acknowledged, despite a gap before it": 11,
-    "a retransmitted segment gives an RTT sample": 15,
     "sequence numbers are compared without wrapping around": 42,
     "the congestion window grows for every ACK, however few bytes it covers": 17,
   },

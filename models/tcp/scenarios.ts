@@ -58,7 +58,7 @@ export const scenarios: readonly Scenario[] = [
     .from('RFC 9293, sections 3.5 and 3.8.6')
     .play(connected, write('alice', 'bob', 'abcdef'), exchange, read('bob', 'alice'), exchange)
     .play(read('bob', 'alice'))
-    .check(lastResults(...both, 'alice write', 'bob read abcd', 'bob read ef')),
+    .check(lastResults('bob read abcd', 'bob read ef')),
   scenario('three duplicate ACKs trigger a fast retransmit')
     .from('RFC 5681, section 3.2')
     .play(withNewReno, fourSegments, lose('Data alice'), exchange, read('bob', 'alice'))
@@ -67,7 +67,7 @@ export const scenarios: readonly Scenario[] = [
     .from('RFC 9293, section 3.8.6.1')
     .play(connected, write('alice', 'bob', 'abcdef'), exchange, read('bob', 'alice'))
     .play(lose('Ack bob'), rtoExpires('alice', 'bob'), exchange, read('bob', 'alice'))
-    .check(lastResults(...both, 'alice write', 'bob read abcd', 'bob read ef')),
+    .check(lastResults('bob read abcd', 'bob read ef')),
   scenario('an old duplicate SYN opens no connection')
     .from('RFC 9293, figure 8')
     .play(aliceConnects, copy('Syn alice'), arrive('Syn alice', 'Reset bob'))

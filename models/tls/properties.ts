@@ -211,6 +211,12 @@ export const stepProperties: readonly StepProperty[] = [
       if (hello?.type !== 'ClientHello' || answer?.type !== 'ServerHello')
         return reply !== undefined;
       const identity = hello.identities[0] ?? '';
+      const altered = {
+        ...(messageIn(step) as Message),
+        records: [{ ...hello, hasEarlyData: !hello.hasEarlyData }],
+      };
+      if (answer.isResumed && !aborts(step, step.before, altered))
+        return 'the binder does not protect the hello';
       return answer.isResumed === issued.has(identity) && !step.after.issued.has(identity);
     },
   ),
@@ -234,6 +240,13 @@ export const stepProperties: readonly StepProperty[] = [
       const ticket = step.before.tickets.get(name);
       const identities =
         ticket !== undefined && step.before.today <= ticket.until ? [ticket.identity] : [];
+      const later = { ...step.before, today: (ticket?.until ?? 0) + 0.125 };
+      const late =
+        ticket && step.world.protocol.program(step.node).call?.(later, callIn(step, 'connect'));
+      const [offer] =
+        sent({ ...step, effects: late?.effects ?? [] }, 'ClientHello')[0]?.records ?? [];
+      if (offer?.type === 'ClientHello' && offer.identities.length > 0)
+        return 'it would be offered after its expiry';
       const hellos = sent(step, 'ClientHello');
       const [hello] = hellos[0]?.records ?? [];
       const data = dataIn(opened(hellos).flatMap(({ contents }) => contents));

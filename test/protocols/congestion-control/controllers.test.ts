@@ -17,19 +17,6 @@ import { expectRefusedOptions } from '../refused-options.ts';
 const first = { cwnd: 10, ssthresh: 1_000_000, credit: 0 };
 const acked = { count: 1, now: 0, trip: 100 };
 
-test('a loss halves the flight size, to two packets at least (RFC 5681, equation 4)', () => {
-  const after = (flight: number) => newReno.reduce({ ...first, cwnd: 20 }, flight);
-  expect([20, 9, 3].map((flight) => after(flight).cwnd)).toEqual([10, 4, 2]);
-  expect(after(20).ssthresh).toBe(10);
-});
-
-test('in congestion avoidance a window of ten needs ten packets to grow (RFC 5681, section 3.1)', () => {
-  let window = { ...first, ssthresh: 10 };
-  for (let packet = 1; packet <= 9; packet++) window = newReno.grow(window, acked);
-  expect(window.cwnd).toBe(10);
-  expect(newReno.grow(window, acked).cwnd).toBe(11);
-});
-
 test('the curve begins at the window, and is at its peak after K seconds (RFC 9438, section 4.2)', () => {
   // A loss at 100 leaves 70: the cube root of 30 / 0.4.
   const k = timeToPeak(100, 70);

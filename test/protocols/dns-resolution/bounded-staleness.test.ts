@@ -39,16 +39,10 @@ test('an old address is no violation within its time to live', () => {
   expect(judged({}, 3)).toEqual({ verdict: 'ok' });
 });
 
-test('a stale address is a violation while the server can be asked', () => {
-  expect(judged({ ttl: 20 }, 7)).toMatchObject({
-    verdict: 'violation',
-    words: expect.stringContaining('it was stale, though no query had timed out'),
-  });
-});
-
-test('an address that is older than any limit is a violation', () => {
-  expect(judged({ ttl: 20 }, 15)).toMatchObject({
-    verdict: 'violation',
-    words: expect.stringContaining('no limit allows an answer that old'),
-  });
+test.each([
+  [7, 'it was stale, though no query had timed out'],
+  [15, 'no limit allows an answer that old'],
+])('an address that was replaced %i s ago is a violation: %s', (seconds, cause) => {
+  const words = expect.stringContaining(cause);
+  expect(judged({ ttl: 20 }, seconds)).toMatchObject({ verdict: 'violation', words });
 });

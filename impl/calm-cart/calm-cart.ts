@@ -35,8 +35,6 @@ export function calmCart(options: CartOptions): Protocol<ReplicaProgram | Client
   } = options;
   const numbers = { updatesMax, retryTicks, gossipTicks, gossipMax };
   checkPositive({ ...numbers, 'the number of replicas': replicas.length });
-  if (clients.some((client) => client.includes(' ')))
-    throw new RangeError('the name of a client must not contain a space');
   const config = { replicas, ...numbers };
   const programs = new Map<NodeId, ReplicaProgram | ClientProgram>();
   for (const replica of replicas) programs.set(replica, replicaProgram(config));

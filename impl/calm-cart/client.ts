@@ -73,9 +73,14 @@ function seal(client: Client, cart: string, rules: Rules): ClientStep {
   return beginRequest(client, { cart, facts: [[facts.size, fact]], query: 'checkout' }, rules);
 }
 
+/** An owner's name with a space is quoted behind a leading space, so that the carts of `a` and of `a b` stay apart. */
+function cartId(owner: NodeId, name: string): string {
+  return owner.includes(' ') ? ` ${JSON.stringify(owner)} ${name}` : `${owner} ${name}`;
+}
+
 function begin(client: Client, operation: Operation, rules: Rules & Config): ClientStep {
   const { cart: name, ...action } = operation;
-  const cart = `${client.self} ${name}`;
+  const cart = cartId(client.self, name);
   if (action.type === 'add' || action.type === 'remove') return update(client, cart, action, rules);
   if (action.type === 'checkout') return seal(client, cart, rules);
   return beginRequest(client, { cart, facts: [], query: action.type }, rules);

@@ -42,10 +42,7 @@ export const soak = defineSoak({
   runs: 6,
   ticks: 120,
   condition: true,
-  stress: {
-    build: calmCart,
-    waived: { 'odd names': 'a client whose name has a space is refused at the start' },
-  },
+  stress: { build: calmCart },
   bounds: {
     starvationTicks: operationTicks,
     // One timeout at the failed replica. A checkout that waits for a fact may move there, and on again.

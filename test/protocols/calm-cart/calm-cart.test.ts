@@ -10,6 +10,7 @@ import {
   isComplete,
   join,
 } from '../../../impl/calm-cart/cart.ts';
+import type { Protocol } from '../../../impl/protocol.ts';
 
 const item = fc.constantFrom('a', 'ab', '');
 const update = fc.oneof(
@@ -55,10 +56,19 @@ test('the additions are monotonic, and the contents are not', () => {
   expect([isMonotonic(additionsOf), isMonotonic(contentsOf)]).toEqual([true, false]);
 });
 
+test('clients with similar names share no cart', () => {
+  const carts = Object.entries({ a: 'b c', 'a b': 'c', '"a': 'b" c' }).map(([client, cart]) => {
+    const protocol: Protocol = calmCart({ replicas: ['r1'], clients: [client] });
+    const program = protocol.program(client);
+    const { state } = program.start(client, [], new Map());
+    return program.call?.(state, { type: 'checkout', cart })?.state.open.cart;
+  });
+  expect(new Set(carts).size).toBe(3);
+});
+
 test.each([
   [{ replicas: [] }, 'the number of replicas must be'],
   [{ clients: ['r1'] }, 'the same name'],
-  [{ clients: ['a b'] }, 'must not contain a space'],
   [{ updatesMax: 0 }, 'updatesMax must be a whole number'],
 ])('the options %j are refused', (options, message) => {
   expect(() => calmCart({ replicas: ['r1'], clients: ['alice'], ...options })).toThrow(message);

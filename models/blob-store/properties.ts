@@ -285,6 +285,18 @@ function ofCustodians(cluster: Cluster): readonly StepProperty[] {
         sameData(step.before.reports, step.after.reports),
     ),
     stepProperty<Custodian>(
+      'only surveys in a row without an answer count against a node, each of them once',
+      ({ node }) => isCustodian(node),
+      ({ before, after }) => {
+        const ends = before.survey !== undefined && before.survey !== after.survey;
+        return [...after.missed].every(([node, count]) =>
+          ends && before.reports.has(node)
+            ? count === 0
+            : count <= (before.missed.get(node) ?? 0) + Number(ends),
+        );
+      },
+    ),
+    stepProperty<Custodian>(
       'a replica moves only from a node that has missed `deadScans` surveys, to a live one',
       (step) => sent(step, 'Survey').length > 0,
       ({ after: { survey = [], missed } }) => {

@@ -82,7 +82,9 @@ export const model = defineModel({
     { mapping: removal, config: 'MCMemberRemovalReplay.cfg' },
     { mapping: inbox, config: 'MCInboxReplay.cfg' },
   ],
-  messageChecks: {},
+  messageChecks: {
+    waivedRetries: { Compare: 'it is due to each member that may lack a message, and to no other' },
+  },
   fairness: { retransmits: true },
   replay: {
     ...replayed,

@@ -1,5 +1,6 @@
 /** The model of the CRDTs: configurations with TLC's results, the mapping, scopes and the required evidence. */
 import { defineModel, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
+import { brokenConfigs } from '../lib/broken-configs.ts';
 import { strongEventualConsistency } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -41,6 +42,7 @@ const configs = [
   },
   { file: 'MCCrdtCoreDebugDiscarded.cfg', expect: { violation: 'DebugDiscarded', states: 6 } },
   { file: 'MCCrdtCoreDebugConverged.cfg', expect: { violation: 'DebugConverged', states: 7 } },
+  ...brokenConfigs({ 'MCDeltaBufferBrokenGap.cfg': 'GaplessInv' }),
 ] as const;
 
 export const model = defineModel({

@@ -118,13 +118,4 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
   },
-  {
-    name: 'deltas are sent although an earlier one was evicted',
-    source: 'Almeida et al., JPDC 2018, algorithm 2: the whole state replaces missing deltas',
-    harm: 'A replica skips an update forever.',
-    code: [
-      patch(replica, 'canDelta', 'group.length < missing', 'group.length === 0 && missing > 0'),
-    ],
-    spec: brokenSpec('MCDeltaBufferBrokenGap.cfg', 'GaplessInv'),
-  },
 ];

@@ -9,8 +9,9 @@ import {
 } from 'lockstep/model';
 import { missingFrom } from '../../impl/crdts/causal-context.ts';
 import type { Message } from '../../impl/crdts/message.ts';
-import type { OrSet } from '../../impl/crdts/or-set.ts';
-import type { Replica } from '../../impl/crdts/replica.ts';
+import type { OrSet, OrSetUpdate } from '../../impl/crdts/or-set.ts';
+import type { Replica, Update } from '../../impl/crdts/replica.ts';
+import { readObject } from '../../impl/crdts/store.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
 
 const { sent } = messageReaders<Message>();
@@ -39,6 +40,16 @@ const unansweredBy = ({ unanswered }: Replica, peer: string): number => unanswer
 
 export const stepProperties = [
   durableBeforeSent(),
+  stepProperty<Replica>(
+    'an update of a set overrides all that its replica has seen of the element',
+    ({ event, before, after }) => event.type === 'call' && before.store !== after.store,
+    ({ event, after: { schema, store } }) => {
+      const { object, update } = (event as { operation?: unknown }).operation as Update;
+      if (schema[object] !== 'OrSet') return true;
+      const { type, elem } = update as OrSetUpdate;
+      return (readObject(schema, store, object) as string[]).includes(elem) === (type === 'add');
+    },
+  ),
   stepProperty<Replica>(
     'garbage collection leaves at most bufferMax deltas',
     (step) => isTimer(step, 'gc'),

@@ -34,6 +34,5 @@ export const recorded = {
     "a deleted letter is discarded before its deletion is stable": 1,
     "a delta is merged before its causal dependencies": 30,
     "an update is confirmed before it is on the disk": 1,
-    "deltas are sent although an earlier one was evicted": 1,
   },
 };

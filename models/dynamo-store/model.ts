@@ -97,7 +97,7 @@ export const model = defineModel({
     { mapping: merkleSync, config: 'MCAsyncMerkleSyncReplay.cfg' },
     { mapping: rangeQuery, config: 'MCRangeQueryReplay.cfg' },
   ],
-  messageChecks: {},
+  messageChecks: { waivedRetries: { Write: 'a second replica would make a second version' } },
   fairness: {},
   invariants,
   stepProperties,

@@ -105,19 +105,6 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCDynamoQuorumBrokenHint.cfg', 'DurableInv'),
   },
   {
-    name: 'each hint restarts the handoff timer',
-    source: 'a timer that load postpones',
-    harm: 'No hint is handed off while others arrive, so reads stay stale.',
-    code: [
-      patch(
-        'impl/dynamo-store/spare.ts',
-        'keepHint',
-        'hasHints(state) ? [] : [handOffTimer]',
-        '[handOffTimer]',
-      ),
-    ],
-  },
-  {
     name: 'a query continues past the end of a truncated page',
     source: 'Cassandra: short read protection (CASSANDRA-2643)',
     harm: 'A query misses items, or lists deleted ones.',

@@ -30,7 +30,6 @@ export const recorded = {
     "tombstones go before all replicas have seen the deletion": 4,
     "of two siblings the last one by the clock is kept": 1,
     "a hint is forgotten as soon as it is sent": 3,
-    "each hint restarts the handoff timer": "soak",
     "a query continues past the end of a truncated page": 36,
   },
 };

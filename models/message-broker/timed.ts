@@ -5,6 +5,7 @@ import {
   type NodeChecks,
   type NotBeforeRule,
   notBefore,
+  stepProperty,
   timerBounds,
   within,
 } from 'lockstep/model';
@@ -55,9 +56,29 @@ function lease(
   };
 }
 
+const leasesOf = (broker: Broker): number => sessions(broker).length + inFlight(broker).length;
+
+const restartKeepsTimeouts = stepProperty<Broker>(
+  'if the broker restarts and hears from no consumer, all sessions and deliveries time out',
+  ({ node, before, after }) =>
+    node === 'broker' && sessions(before).length !== sessions(after).length,
+  ({ node, world }) => {
+    const program = world.protocol.program(node);
+    let { state, effects } = program.start(node, world.nodes.get(node)?.records ?? [], new Map());
+    for (let round = 0; round < 100 && leasesOf(state) > 0; round++)
+      effects = effects.flatMap((effect) => {
+        const step =
+          effect.kind === 'setTimer' ? program.timeout?.(state, effect.timer) : undefined;
+        state = step?.state ?? state;
+        return step?.effects ?? [];
+      });
+    return leasesOf(state) === 0;
+  },
+);
+
 export function checks({ ticks: { visibility, ...ticks } }: Cluster): NodeChecks {
   return {
-    stepProperties: [timerBounds(ticks)],
+    stepProperties: [timerBounds(ticks), restartKeepsTimeouts],
     timed: [
       within<Broker>('a message is visible again after its timeout', {
         appliesTo: isBroker,

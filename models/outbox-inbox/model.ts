@@ -21,7 +21,7 @@ import {
 } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, itself } from './workload.ts';
+import { anything, itself, overlapping } from './workload.ts';
 
 const refine = {
   options: { network: 'set' },
@@ -63,7 +63,7 @@ export const model = defineModel({
     config: 'MCOutboxInboxReplay.cfg',
     protocol: replayed,
     options: { network: 'copies' },
-    workload: anything(5),
+    workload: (world) => [...anything(5)(world), ...overlapping(world)],
     faults: usualFaults,
     crashesMax: 6,
     clock: { share: 0.3 },

@@ -13,7 +13,7 @@ export const recorded = {
     "messagesPerOperationWithFault": 11.9,
     "bytesPerOperation": 1750,
     "bytesPerOperationWithFault": 1400,
-    "messagesPerTickInOutage": 0.206,
+    "messagesPerTickInOutage": 0.194,
     "messagesPerTickAtRest": 1.6,
   },
   mutants: {

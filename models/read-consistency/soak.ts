@@ -6,7 +6,7 @@ import type { Replica } from '../../impl/read-consistency/promises.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
 import { judgeLevel } from './guarantees.ts';
 import { clients, smallRaft } from './scopes.ts';
-import { levels } from './workload.ts';
+import { elect, levels } from './workload.ts';
 
 interface Setting {
   readonly replicas: number;
@@ -52,13 +52,22 @@ export const soak = defineSoak({
   },
   thinkTicks: [0, thinkTicks],
   finalReads: () => [{ type: 'read', keys, level: 'strong' }],
-  survives: ['minority down', 'node isolated', 'partial partition'],
+  survives: [
+    'minority down',
+    'node isolated',
+    'partial partition',
+    {
+      name: 'a leadership transfer fails',
+      begin: (_, { setting }) => nodeNames('r', setting.replicas).map(elect),
+      blocks: ({ type }) => type === 'TimeoutNowRequest',
+    },
+  ],
   recoversFrom: ['all down'],
   condition: {
     name: 'strong and lease reads are strictly serializable',
     judge: ({ world }) => judgeLevel(world.history, 'lease'),
   },
-  runs: 5,
+  runs: 6,
   ticks: 160,
   stress: { build: readConsistency },
   bounds: {

@@ -49,6 +49,7 @@ export const model = defineModel({
     { file: 'MCSagaDebugLateCommand.cfg', expect: { violation: 'DebugLateCommand', states: 4 } },
     { file: 'MCSagaDebugHalfATrip.cfg', expect: { violation: 'DebugHalfATrip', states: 5 } },
     ...brokenConfigs({
+      'MCSagaBrokenDirtyRefusal.cfg': 'NoDirtyReadUnderSemanticLockInv',
       'MCSagaBrokenEarlyIssue.cfg': 'RetriableAfterPivotInv',
       'MCSagaBrokenUnasked.cfg': 'CompensationOnlyAfterPossibleExecInv',
       'MCSagaBrokenNoTimeout.cfg': 'EverySagaEndsProp',

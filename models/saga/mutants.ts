@@ -75,13 +75,6 @@ export const mutants: readonly Mutant[] = [
     demonstration: 'Bob reads a flight whose last seat is neither free nor sold',
   },
   {
-    name: 'a step is refused for an item that is only held',
-    source: `${book} 4.3.1: a decision that rests on a dirty read`,
-    harm: 'A client is told that the flight is sold out, and then a seat is free.',
-    code: [patch(company, 'refuse', 'saga !== command.saga', 'false')],
-    spec: brokenSpec('MCSagaBrokenDirtyRefusal.cfg', 'NoDirtyReadUnderSemanticLockInv'),
-  },
-  {
     name: 'a participant is not idempotent',
     source: `${book} 3.3.6: duplicate messages`,
     harm: 'A repeated command takes a seat again, even after its compensation.',

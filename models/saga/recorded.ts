@@ -20,7 +20,6 @@ export const recorded = {
     "the pivot can time out": 1,
     "compensations run in forward order": 2,
     "there is no semantic lock": 1,
-    "a step is refused for an item that is only held": 1,
     "a participant is not idempotent": 1,
     "a pivot waits for younger sagas too": 2,
   },

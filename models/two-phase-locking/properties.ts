@@ -45,6 +45,25 @@ const invariants = [
   ),
 ];
 
+/** `NoLostWakeupInv` for the head of the queue. */
+function isHeadBlocked({ locks: { held, queue } }: Store): boolean {
+  const [head] = queue;
+  const locks = [...held].flatMap(([tx, own]) => (tx === head?.tx ? [] : own));
+  return head === undefined || locks.some((one) => conflict(one, head) || conflict(head, one));
+}
+
+const noLostWakeup = stepProperty<Store>(
+  'the first request in the queue waits for a held lock, whichever transaction aborts next',
+  ({ node, before, after }) =>
+    node === storeName && before.locks !== after.locks && after.locks.queue.length > 0,
+  ({ node, after, world }) =>
+    isHeadBlocked(after) &&
+    [...after.sessions].every(([source, { number }]) => {
+      const abort = { type: 'Abort', source, dest: node, number };
+      return isHeadBlocked(world.protocol.program(node).receive(after, abort)?.state ?? after);
+    }),
+);
+
 /** The result of the last access, if all of them are executed alone on this data. */
 function serialResult(data: Store['data'], accesses: readonly Access[]): unknown {
   const view = new Map<Key, Value>(data);
@@ -89,6 +108,7 @@ function stepProperties(isolation: Isolation): readonly StepProperty[] {
   return [
     ...sessionProperties,
     durableBeforeSent(),
+    noLostWakeup,
     stepProperty<Store>(
       'an access returns the committed data and the own writes',
       (step) => answers(step).length > 0,

@@ -22,10 +22,10 @@ export const recorded = {
     "read locks are released after the read": 1,
     "reads take no lock": 1,
     "a scan locks only the rows that it found": 1,
-    "the deadlock of two upgrades is overlooked": 9,
+    "the deadlock of two upgrades is overlooked": 8,
     "readers overtake a waiting writer": 36,
-    "a vanished client keeps its locks": 27,
+    "a vanished client keeps its locks": 31,
     "a late copy of Begin reopens a transaction after a restart": 31,
-    "a wounded transaction retries with a new timestamp": 49,
+    "a wounded transaction retries with a new timestamp": 46,
   },
 };

@@ -6,11 +6,17 @@ import { lockFor } from '../../impl/two-phase-locking/accesses.ts';
 import { includes } from '../../impl/two-phase-locking/locks.ts';
 import type { Store } from '../../impl/two-phase-locking/store.ts';
 import { numbersMax } from '../lib/transactions/names.ts';
-import { eventsOf } from '../lib/transactions/workload.ts';
+import { eventsOf, givingUp } from '../lib/transactions/workload.ts';
 import { settingOf } from './scopes.ts';
 
-/** Each client has as many transactions as the specification. */
-export const clients = (world: World): readonly Event[] => callsIn(world, numbersMax);
+/** Each client has as many transactions as the specification, and may give up while others wait behind it. */
+export function clients(world: World): readonly Event[] {
+  const queue = (world.nodes.get(storeName)?.state as Store | undefined)?.locks.queue ?? [];
+  const ahead = queue.slice(0, -1).map(({ tx }) => sessionOf(tx));
+  const open = ahead.filter((client) => openOperation(world, client) !== undefined);
+  return [...callsIn(world, numbersMax), ...open.map(givingUp)];
+}
+
 /** An endless load. */
 export const load = (world: World): readonly Event[] => callsIn(world, Number.POSITIVE_INFINITY);
 

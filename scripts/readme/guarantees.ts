@@ -39,7 +39,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'With an accurate failure detector, strong reads and writes are linearizable, and every up-to-date server has all acknowledged writes.',
     broadcast:
       'If any node delivers a message, all correct nodes deliver it, once and in causal order.',
-    crdts: 'Replicas that have seen the same updates have the same state.',
+    crdts: 'Replicas that have seen the same updates show the same values.',
     'dynamo-store':
       'Strong quorum operations are linearizable, concurrent weak writes survive as siblings, and replicas converge.',
     'calm-cart':

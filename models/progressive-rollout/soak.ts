@@ -112,7 +112,8 @@ export const soak = defineSoak<Setting, Memory>({
   bounds: {
     recoveryTicks: (setting) => rejoinTicks + roundTicks(setting),
     failoverTicks: (setting) => 2 * roundTicks(setting),
-    starvationTicks: roundTicks,
+    // A client may meet each host during its upgrade, and again during its rollback.
+    starvationTicks: (setting) => 2 * roundTicks(setting),
     errorRate: 0,
     errorRateWithFault: 0,
     messagesPerTickAtRest: 0,

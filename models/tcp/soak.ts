@@ -50,7 +50,8 @@ function load(view: SoakClientView<Drawn>): Operation | undefined {
   if (type !== 'connect' && !hasEnded) return { type: 'read', ...name };
   // Beyond the longest RTO, a round trip carries only a segment or two.
   const window = (view.stress === 'long delay' ? 2 : setting.segments) * setting.segmentBytes;
-  const length = window + random.below(window);
+  const { queueBytes } = (view.state<Host>(client) as Host).context.setting;
+  const length = Math.min(window + random.below(window), queueBytes);
   return { type: 'write', ...name, bytes: `${sequence}.`.repeat(length).slice(0, length) };
 }
 

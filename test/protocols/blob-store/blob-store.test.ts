@@ -6,6 +6,7 @@ import { crash, work } from '../../../harness/conformance/moves.ts';
 import {
   arrive,
   filesOf,
+  loseAll,
   type NodeWorld,
   reboot,
   restart,
@@ -29,7 +30,7 @@ import {
 import type { Store } from '../../../impl/raft/state-machine.ts';
 import { blobMap } from '../../../models/blob-store/blob-map.ts';
 import { fixed, protocolFor } from '../../../models/blob-store/cluster.ts';
-import { get, put } from '../../../models/blob-store/workload.ts';
+import { close, get, put, scan } from '../../../models/blob-store/workload.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 
 const nodes = {
@@ -135,15 +136,25 @@ test('a new extent avoids suspected nodes', () => {
   expect(extentAt(state, 1)?.replicas).not.toContain('e2');
 });
 
-test('a block is durable although an earlier sync of its directory has failed', () => {
+const withoutE1 = [work('alice', 'custodian', 'manager', 'e2', 'e3'), loseAll];
+const sealed = [...withoutE1, close(1), ...withoutE1, scan, work('custodian', 'manager')];
+
+test.each([
+  ['an append', arrive('Append e1'), [timer('alice', 'storage')]],
+  [
+    'a copy',
+    [...sealed, ...arrive('Survey e1', 'Read e1 e2', 'Block e2 e1')],
+    arrive('Read e1 e3', 'Block e3 e1'),
+  ],
+])('%s is durable although an earlier sync of its directory has failed', (_, first, second) => {
   const { world } = playedOrThrow(createWorld(protocolFor(fixed), {}), [
     put('alice', 'cat'),
     work('alice', 'manager'),
-    ...arrive('Append e1'),
+    ...first,
     sync('e1', '1'),
     sync('e1', '1', 'io error'),
     restart('e1'),
-    timer('alice', 'storage'),
+    ...second,
     work('alice', 'e1'),
     ...reboot('e1'),
   ]);

@@ -1,5 +1,5 @@
 /** The soak of two-phase commit: one transaction after another, each an instance of the protocol. */
-import { defineSoak, type Event, nodeNames } from 'lockstep/model';
+import { defineSoak, type Event } from 'lockstep/model';
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
 import {
@@ -15,7 +15,7 @@ import {
 import { manyInstances, perInstance } from '../lib/many-instances.ts';
 import { drawTransaction, transactionFor } from './settings.ts';
 import { resendTicks } from './timed.ts';
-import { decision } from './workload.ts';
+import { decision, writersOf } from './workload.ts';
 
 /** The operator aborts a transaction that is undecided for this long. It looks every 5 ticks. */
 const deadlineTicks = 40;
@@ -28,16 +28,14 @@ const messagesPerCommit = ({ writers, readers }: Record<'writers' | 'readers', n
 
 const servers = ({ coordinator, participants }: Transaction) => [coordinator, ...participants];
 
+/** A reader's value never changes, so only the writers are read. */
+const build = (transaction: Transaction) =>
+  manyInstances(twoPhaseCommit(transaction), [transaction.client, ...writersOf(transaction)]);
+
 export const soak = defineSoak({
   draw: drawTransaction,
   memory: () => ({ current: 0, undecidedSince: new Map<number, number>() }),
-  cluster(setting) {
-    const transaction = transactionFor(setting);
-    return manyInstances(twoPhaseCommit(transaction), [
-      'client',
-      ...nodeNames('rm', setting.writers),
-    ]);
-  },
+  cluster: (setting) => build(transactionFor(setting)),
   servers: (setting) => servers(transactionFor(setting)),
   object: perInstance(decision),
   load: commitLoad,
@@ -59,9 +57,7 @@ export const soak = defineSoak({
   survives: ['packet loss'],
   recoversFrom: ['node down', 'node isolated', 'all down'],
   settleTicks: 200,
-  stress: {
-    build: (options) => manyInstances(twoPhaseCommit(options), ['client', ...options.participants]),
-  },
+  stress: { build },
   bounds: {
     // One resend, the deadline of the open transaction, one that is refused, and one that commits.
     recoveryTicks: resendTicks + deadlineTicks + 5 + 3 * transactionTicks,

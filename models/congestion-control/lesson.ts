@@ -41,7 +41,7 @@ export const lesson: Lesson = {
     const queue = queueOf({ nodes });
     const cells = (queue ?? []).map(({ sender, number, marked }) => ({
       text: marked ? `${number} ECN` : `${number}`,
-      group: sender,
+      group: protocol.clients.indexOf(sender) + 1,
     }));
     return [
       { kind: 'series', title: 'Congestion window', values: Object.fromEntries(windows) },
@@ -59,5 +59,6 @@ export const lesson: Lesson = {
       node === 'gateway' &&
       queueOf(after)?.length === queueOf(before)?.length,
   },
+  operationText: ({ bytes }: { readonly bytes?: string }) => bytes && `send ${bytes.length} bytes`,
   charts: [windowsChart],
 };

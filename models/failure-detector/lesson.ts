@@ -32,7 +32,16 @@ function picture(world: World): readonly Widget[] {
       columns.map((name) => viewOf(node.state, name)),
     ),
   );
-  return [{ kind: 'table', title: 'Status and incarnation of each node', columns, rows }];
+  const doubts = rows.map(({ label, cells }) => ({
+    label,
+    cells: cells
+      .map((cell, index) => ({ ...cell, text: `${columns[index]} ${cell.text}` }))
+      .filter(({ tone }) => tone === tones.suspect || tone === tones.dead),
+  }));
+  return [
+    { kind: 'nodes', title: 'A node shows those that it lists as suspect or dead.', rows: doubts },
+    { kind: 'table', title: 'Status and incarnation of each node', columns, rows },
+  ];
 }
 
 function outputText(output: readonly Claim[] | null): string | undefined {

@@ -53,7 +53,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a refutation does not raise the incarnation',
     source:
       'Das, Gupta and Motivala, SWIM, DSN 2002, section 4.2: only a higher incarnation overrides a suspicion',
-    harm: 'A live node stays dead forever.',
+    harm: 'A live node can never end a suspicion.',
     code: [patch(membership, 'refute', 'claim.incarnation + 1', 'claim.incarnation')],
     spec: brokenSpec('MCSwimBrokenSameIncarnation.cfg', 'ConvergesProp'),
     demonstration: 'a node learns that it is suspect, and refutes it',

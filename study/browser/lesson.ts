@@ -96,10 +96,10 @@ async function startChart(figure: HTMLElement): Promise<void> {
     for (let shown = ''; shown !== String(read()); ) {
       shown = String(read());
       const values = Object.fromEntries(read());
-      const view = await worker.ask({ chart: chart.name, values }).then(
-        (series) => chartView(chart, values, series ?? {}),
-        (error: Error) => markup`<p class="verdict">${error.message}</p>`,
-      );
+      const view = await worker
+        .ask({ chart: chart.name, values })
+        .then((series) => chartView(chart, values, series ?? {}))
+        .catch((error: Error) => markup`<p class="verdict">${error.message}</p>`);
       fill(plots, view);
       one('pre', figure).hidden = true;
     }

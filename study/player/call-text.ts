@@ -8,11 +8,11 @@ export function callText(action: string, args: readonly (Value | undefined)[]): 
 
 const shownMax = 24;
 
-/** A long message is named by its type, and any other long value is left out. */
+/** A long message is named by its type, and a record by its `id`. Any other long value is left out. */
 function inShort(value: Value | undefined): string {
   if (value === undefined) return '?';
   const text = show(value);
   if (text.length <= shownMax) return text;
-  const [, type] = /\btype \|-> "(\w+)"/.exec(text) ?? [];
-  return type ?? '…';
+  const [, name] = /\btype \|-> "(\w+)"/.exec(text) ?? /^\[id \|-> "([^"]+)"/.exec(text) ?? [];
+  return name ?? '…';
 }

@@ -94,6 +94,7 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
   });
 
   test('plays every scenario to its end without a failure', async () => {
+    await follow(page, '#view=explore');
     const stories = await attributesOf(page, '#runs optgroup option', 'value');
     expect(stories.length).toBeGreaterThan(0);
     for (const story of stories) {

@@ -94,6 +94,7 @@ export function createMutantChecker(
       const further = { ...options, seed: seedOfRound(defaultSeed, round) };
       yield replayCheck(unmutated, specs.replaySpec, further)(unscripted);
       yield checkBySoak({ mutated, unmutated, seed: further.seed });
+      if (round === 0) yield checkByFuzz(mutated, unmutated, specs.replaySpec, further);
     }
   }
   let areSettingsChecked = !varies(unmutated);

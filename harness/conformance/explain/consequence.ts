@@ -120,7 +120,7 @@ export function describeConsequence({ run: { found }, start }: Consequence): str
     case 'consistency':
       return `${when}the client history is not linearizable as a ${found.name}`;
     case 'condition':
-      return `${when}the client history is not ${found.broken}`;
+      return `${when}the client history violates the condition "${found.broken}"`;
     case 'settled':
       return `${when}the code does not settle: ${found.message}`;
     case 'scenario':

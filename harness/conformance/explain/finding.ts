@@ -177,7 +177,7 @@ function plainSummaryOf(found: Finding): string {
     case 'consistency':
       return `the client history is not linearizable as a ${found.name}`;
     case 'condition':
-      return `the client history is not ${found.broken}`;
+      return `the client history violates the condition "${found.broken}"`;
     case 'settled':
       return `after the faults stopped: ${found.message}`;
     case 'scenario':

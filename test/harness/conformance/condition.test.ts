@@ -24,7 +24,7 @@ describe('a condition', () => {
     expect(failure).toMatchObject({
       kind: 'condition',
       name: 'modesty',
-      summary: 'the client history is not modest',
+      summary: 'the client history violates the condition "modest"',
       guilty: { party: 'consistency only' },
     });
     expect(failure?.events.length).toBe(6);

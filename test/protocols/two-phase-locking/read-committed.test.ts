@@ -83,6 +83,6 @@ describe('generated histories without kept locks', () => {
 
   test('are not serializable', async () => {
     const { failure } = await judgedAt('serializable');
-    expect(failure?.summary).toBe('the client history is not serializable');
+    expect(failure?.summary).toBe('the client history violates the condition "serializable"');
   });
 });

@@ -14,7 +14,7 @@ function wrongDefaults(tree: Tree): readonly Finding[] {
       const { name = '', value = '' } = match.groups ?? {};
       const digits = [...value.replaceAll(',', '')].join('_?');
       const assignment = new RegExp(`${name}(?::| =| \\?\\?) ${digits}\\b`, 'i');
-      const code = filesLike(tree, new RegExp(`^impl/${path.split('/')[1]}/.*\\.ts$`));
+      const code = filesLike(tree, new RegExp(`^impl/(?:lib|${path.split('/')[1]})/.*\\.ts$`));
       if (code.some(([, source]) => assignment.test(source))) return [];
       const message = `the code does not give ${name} the default ${value}`;
       return [{ path, line: lineAt(text, match.index), message }];

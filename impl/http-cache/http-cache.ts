@@ -18,7 +18,7 @@ export interface HttpCacheOptions {
   readonly clients: readonly NodeId[];
   /** The limit of pages in a cache, and of the variants of each. */
   readonly capacity: number;
-  /** The timeout of a request to the origin. Default: 1,000. */
+  /** The timeout of a request to the origin. Default: `ticks.wait`. */
   readonly timeoutTicks?: number;
   /** Whether the caches answer HEAD from a fresh stored page. Default: they forward it. */
   readonly answersHead?: boolean;

@@ -72,7 +72,7 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Result', 'Answer alice', 'Result', 'Answer bob'))
     .expect(summary, 'c1 failed?, c2 failed?, c3 ok, c4 ok, c5 rejected'),
   scenario('a late result does not change an open circuit')
-    .from('nodeshift/opossum issues 381 and 385')
+    .from('nodeshift/opossum pull request 382 and issue 385')
     .play(served('carol', 'c0'), opened, arrive('Result', 'Answer carol'), rejected('alice', 'c3'))
     .expect(summary, 'c0 ok, c1 failed?, c2 failed?, c3 rejected; orders open'),
 ];

@@ -12,7 +12,7 @@ export const get = (client: string, key = 'photo'): Event => call(client, { type
 export const scan = input('custodian', { type: 'scan' });
 export const close = (extent: number): Event => input('custodian', { type: 'close', extent });
 
-/** Values are distinct, except an empty and a repeated one. A character of two bytes may lie across two blocks. */
+/** The first key is hot. Values are distinct, except an empty and a repeated one. A character of two bytes may lie across two blocks. */
 function operationsAt(world: World): readonly Operation[] {
   const turn = world.history.length;
   const keys = keysOf(world);
@@ -31,7 +31,9 @@ function operationsAt(world: World): readonly Operation[] {
     '',
   ][turn % 7] as string;
   const written: Operation = { type: 'put', key, value };
-  if (turn === 0) return [written];
+  const hot = keys[0] as string;
+  const replaced: Operation = { type: 'put', key: hot, value: `${turn}ab${turn}` };
+  if (turn === 0) return [written, replaced];
   const ifMatch = [etagFor(previous), null, etagFor(previous), etagFor('other')][
     (turn + (turn >> 2)) % 4
   ] as string | null;
@@ -47,6 +49,8 @@ function operationsAt(world: World): readonly Operation[] {
     { ...written, ifMatch },
     { type: 'get', key },
     turn % 3 === 1 ? { type: 'delete', key } : listing,
+    replaced,
+    { type: 'get', key: hot },
   ];
 }
 

@@ -1,6 +1,7 @@
 /**
  * A portfolio of searches for one failing run: the random histories of replay, the guided search in the fixed scope and
- * in drawn settings, and checked runs of what that has reached. Only a checked run of an ordinary event list can fail, so
+ * in drawn settings, checked runs of what that has reached, and runs with one preemption.
+ * Only a checked run of an ordinary event list can fail, so
  * every failure replays. The searches take turns by counted effort and never by time, so a seed determines all runs.
  */
 import type { Spec } from '../../tla/spec.ts';
@@ -16,6 +17,7 @@ import { drawSetting, type Staged } from '../replay/varied-histories.ts';
 import { createRandom, type Random } from '../soak/random.ts';
 import { canExplore, Explorer, type Outcome } from './explorer.ts';
 import { noCounts } from './fuzz-result.ts';
+import { preemptions } from './preemptions.ts';
 import { restore, type StoredCorpus, stored } from './stored-corpus.ts';
 import { eventsOf } from './trail.ts';
 
@@ -28,7 +30,7 @@ export interface FuzzerOptions {
 }
 
 /** The share of the effort that each search gets, if the model allows it. */
-const shares = { histories: 15, fixed: 60, setting: 60, settled: 10, checked: 20 };
+const shares = { histories: 15, fixed: 60, setting: 60, settled: 10, checked: 20, preempted: 10 };
 type Search = keyof typeof shares;
 
 /** The effort of one event, relative to one of a walk: with the simulator's strict checks and a specification, and without. */
@@ -51,8 +53,10 @@ export class Fuzzer {
   readonly #spec: Spec;
   readonly #options: FuzzerOptions;
   readonly #random: Random;
-  readonly #spent = { histories: 0, fixed: 0, setting: 0, settled: 0, checked: 0 };
+  readonly #spent = { histories: 0, fixed: 0, setting: 0, settled: 0, checked: 0, preempted: 0 };
   readonly #fixed: Required<Guided>;
+  readonly #preempted: Guided;
+  readonly #preemptions: Generator<Outcome, never>;
   #setting: Guided | undefined;
   #histories: Iterator<Staged> | undefined;
   /** The latest walk of each kind that has had no checked run. */
@@ -68,6 +72,9 @@ export class Fuzzer {
       stage: stageOf(model, spec),
       explorer: new Explorer(model, this.#random, options),
     };
+    const random = createRandom(options.seed);
+    this.#preempted = { ...this.#fixed, explorer: new Explorer(model, random) };
+    this.#preemptions = preemptions(this.#preempted.explorer, random);
   }
 
   get effort(): number {
@@ -86,6 +93,10 @@ export class Fuzzer {
       setting: [() => this.#exploreSetting(), 1] as const,
       settled: [() => this.#settle(...this.#nextWaiting()), settledEffort] as const,
       checked: [() => this.#check(...this.#nextWaiting()), checkedEffort] as const,
+      preempted: [
+        () => this.#walk(this.#preempted, () => this.#preemptions.next().value),
+        1,
+      ] as const,
     }[search];
     run();
     this.#spent[search] += effort * (1 + this.counts.events - before);
@@ -110,6 +121,8 @@ export class Fuzzer {
     const { model } = this.#fixed;
     if (search === 'checked' && !hasSpecification(model.replay)) return false;
     if (search === 'fixed') return canExplore(model);
+    if (search === 'preempted')
+      return canExplore(model) && model.replay.protocol.clients.length > 1;
     if (search !== 'setting') return this.#waiting.size > 0;
     const { settings, clock = { share: 0 } } = model.replay;
     return canExplore(model) && (settings !== undefined || (clock.share > 0 && clock.share < 1));
@@ -145,14 +158,20 @@ export class Fuzzer {
   }
 
   #explore(guided: Guided): void {
+    const outcome = this.#walk(guided, () => guided.explorer.explore());
+    if (outcome.kind !== 'suspect') this.#waiting.set(outcome.kind, [guided, outcome]);
+  }
+
+  /** Counts one walk, and checks it if it is suspect. */
+  #walk(guided: Guided, walk: () => Outcome): Outcome {
     const { explorer } = guided;
     const { events, operations } = explorer;
-    const outcome = explorer.explore();
+    const outcome = walk();
     this.counts.runs += 1;
     this.counts.events += explorer.events - events;
     this.counts.operations += explorer.operations - operations;
     if (outcome.kind === 'suspect') this.#check(guided, outcome);
-    else this.#waiting.set(outcome.kind, [guided, outcome]);
+    return outcome;
   }
 
   /** Some models allow calls to stay open, so stuck walks must not take every turn. */

@@ -1,8 +1,8 @@
 /**
  * A portfolio of searches for one failing run: the random histories of replay, the guided search in the fixed scope and
- * in drawn settings, checked runs of what that has reached, and runs with one preemption.
- * Only a checked run of an ordinary event list can fail, so
- * every failure replays. The searches take turns by counted effort and never by time, so a seed determines all runs.
+ * in drawn settings, checked runs of what that has reached, and runs with one preemption. Only a checked run of an ordinary
+ * event list can fail, so every failure replays. The searches take turns by counted effort and never by time, so a seed
+ * determines all runs.
  */
 import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';

@@ -119,8 +119,10 @@ async function search(model: Model, seed: number, limits: FuzzBenchOptions): Pro
   const fuzzer = new Fuzzer(model, spec, { seed, isGuided: limits.isGuided });
   const before = process.cpuUsage();
   let seconds = 0;
-  while (seconds < limits.seconds && fuzzer.counts.events < limits.events && !fuzzer.failing) {
-    fuzzer.next();
+  const isOpen = (): boolean => fuzzer.counts.events < limits.events && !fuzzer.failing;
+  while (seconds < limits.seconds && isOpen()) {
+    // Reading the processor time after every run would take a tenth of it.
+    for (let runs = 0; runs < 50 && isOpen(); runs++) fuzzer.next();
     const { user, system } = process.cpuUsage(before);
     seconds = (user + system) / 1e6;
   }

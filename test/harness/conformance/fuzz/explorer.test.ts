@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { model as replication } from '../../../../examples/viewstamped-replication/model.ts';
 import { Explorer } from '../../../../harness/conformance/fuzz/explorer.ts';
+import { preemptions } from '../../../../harness/conformance/fuzz/preemptions.ts';
 import { restore, stored } from '../../../../harness/conformance/fuzz/stored-corpus.ts';
 import { eventsOf } from '../../../../harness/conformance/fuzz/trail.ts';
 import type { Model } from '../../../../harness/conformance/model.ts';
@@ -34,6 +35,12 @@ function runsOf(explorer: Explorer, limit = 15) {
   });
 }
 
+function preemptedRuns(model: Model, length: number) {
+  const explorer = explored(model, 0);
+  const walks = preemptions(explorer, createRandom(1));
+  return Array.from({ length }, () => run(explorer.initial, eventsOf(walks.next().value.trail)));
+}
+
 const kindOf = (event: Event): string => ('crashAfter' in event ? 'interrupted' : event.type);
 const faultsIn = (explorer: Explorer): readonly string[] =>
   [...new Set(runsOf(explorer, 1000).flatMap(({ events }) => events.map(kindOf)))]
@@ -52,9 +59,12 @@ test.each<[string, Model, readonly string[]]>([
 ])('with %s, walks are event lists that the scope offers', (_, model, faults) => {
   const scope = model.replay;
   const explorer = explored(model, 120);
-  for (const { place, events, steps } of runsOf(explorer)) {
+  const runs = runsOf(explorer);
+  for (const { place, events, steps } of runs) {
     expect(steps).toHaveLength(events.length);
     expect(steps.at(-1)?.after.nodes).toEqual(place.world.nodes);
+  }
+  for (const steps of [...runs.map((each) => each.steps), ...preemptedRuns(model, 10)]) {
     for (const { event, before } of steps) {
       const calls = scope.outside(before);
       const cut = calls.flatMap((call) => crashPointsOf(before, call, scope));
@@ -63,6 +73,21 @@ test.each<[string, Model, readonly string[]]>([
     }
   }
   expect(faultsIn(explorer)).toEqual(faults);
+});
+
+test('a preempted call is overtaken by a whole call of another client, and then returns', () => {
+  const overtaken = preemptedRuns(replication, 40).filter((steps) => {
+    const clients = steps
+      .filter(
+        ({ event, effects }) =>
+          event.type === 'call' || effects.some(({ kind }) => kind === 'complete'),
+      )
+      .map(({ node }) => node);
+    return clients.some(
+      (one, at) => at % 2 === 0 && one !== clients[at + 1] && one === clients[at + 3],
+    );
+  });
+  expect(overtaken.length).toBeGreaterThan(10);
 });
 
 test('on a clock, walks have its faults within their bounds, also after they were stored', () => {

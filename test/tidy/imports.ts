@@ -43,7 +43,7 @@ function roomOf(path: string): string {
 }
 
 const closedRooms = ['harness/tla', 'harness/simulation', 'harness/consistency'];
-const openRooms = ['scripts', 'study', 'test', 'bin', 'vitest.config.ts'];
+const openRooms = ['scripts', 'study', 'test', 'bench', 'bin', 'vitest.config.ts'];
 
 /** May a file import another one of the repository? */
 function allows(from: string, to: string): boolean {

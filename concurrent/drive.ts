@@ -17,7 +17,7 @@ export interface Driver {
   /** A function for each action of `Next`. Its promise is not awaited, because a later action may be what resolves it. */
   // biome-ignore lint/suspicious/noExplicitAny: the arguments come from the specification, which has no types.
   readonly actions: Readonly<Record<string, (...args: any[]) => unknown>>;
-  /** The values of some or all variables of the specification. */
+  /** The values of some or all variables of the specification. If an action has several results, any one of them passes. */
   state(): Readonly<Record<string, unknown>>;
 }
 
@@ -39,7 +39,10 @@ export interface DriveOutcome {
   readonly story?: string;
 }
 
-/** `pass` advances virtual time. The action ends when the timers in that time have fired. */
+/**
+ * `pass` advances virtual time. The action ends when the timers in that time have fired. Await it if the action goes on
+ * afterwards.
+ */
 type CreateDriver = (pass: (millis: number) => Promise<void>) => Driver | PromiseLike<Driver>;
 
 /** A behaviour that the code has followed, and the states that the code may be in after it. */

@@ -1,26 +1,23 @@
-/**
- * `npm run readme` regenerates the list of protocols in docs/protocols.md and docs/guarantees.md from the models, and the tables in
- * docs/results.md from the last `verify` (out/latest/verify.json).
- */
-import { join, relative } from 'node:path';
+/** `npm run readme` regenerates docs/protocols.md and docs/data/ from the models and the last `verify` (out/latest/verify.json). */
+import { join } from 'node:path';
 import type { VerifyResult } from '../harness/conformance/verify-result.ts';
-import { locateConfig } from '../harness/files.ts';
+import { textOf } from '../harness/files.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes, verdictOf } from './command/exit-codes.ts';
 import { print, printJson } from './command/output.ts';
 import { loadModel } from './models/load-model.ts';
-import { guarantees } from './readme/guarantees.ts';
 import {
-  countsTable,
-  guaranteesTable,
-  inBookOrder,
-  protocolList,
-  refinementTable,
+  anomaliesFile,
+  bookFile,
+  guaranteesFile,
+  refinementFile,
+  resultsFile,
   type Verified,
-  withTable,
-} from './readme/tables.ts';
+} from './readme/data-files.ts';
+import { guarantees } from './readme/guarantees.ts';
+import { inBookOrder, protocolList, withTable } from './readme/tables.ts';
 import { readJson } from './replay/failure-file.ts';
-import { outFolder, protocolNames, readText, root, writeText } from './repository.ts';
+import { outFolder, protocolNames, readText, writeText } from './repository.ts';
 
 export interface ReadmeOptions {
   /** Writes nothing; the exit code says whether the files are up to date. */
@@ -32,14 +29,15 @@ export interface ReadmeOptions {
 export async function readme({ check, json }: ReadmeOptions): Promise<number> {
   const protocols = await verifiedProtocols();
   const models = protocols.map(({ model }) => model);
-  const pages = [
-    page('docs/protocols.md', { protocols: protocolList(models, guarantees) }),
-    page('docs/guarantees.md', { guarantees: guaranteesTable(models) }),
-    page('docs/results.md', {
-      counts: countsTable(protocols),
-      refinement: refinementTable(protocols, configLink),
-    }),
-  ];
+  const [list, book] = ['docs/protocols.md', 'docs/data/book.csv'];
+  const pages = Object.entries({
+    [list]: withTable(readText(list), 'protocols', protocolList(models, guarantees), list),
+    [book]: bookFile(readText(book), models),
+    'docs/data/guarantees.csv': guaranteesFile(models),
+    'docs/data/results.csv': resultsFile(protocols),
+    'docs/data/refinement.csv': refinementFile(protocols),
+    'docs/data/anomalies.csv': anomaliesFile(),
+  }).map(([file, text]) => ({ file, text, isStale: text !== textOf(file) }));
   const stale = pages.filter(({ isStale }) => isStale);
   if (check !== true) for (const { file, text } of stale) writeText(file, text);
   const stateOf = (isStale: boolean): string =>
@@ -64,19 +62,4 @@ async function verifiedProtocols(): Promise<readonly Verified[]> {
   }
   const models = inBookOrder(await Promise.all(protocolNames().map(loadModel)));
   return models.map((model) => ({ model, result: results.get(model.name)! }));
-}
-
-/** The text of a file with new tables, given by the names in their markers. */
-function page(file: string, tables: Readonly<Record<string, string>>) {
-  const old = readText(file);
-  const text = Object.entries(tables).reduce(
-    (current, [name, markdown]) => withTable(current, name, markdown, file),
-    old,
-  );
-  return { file, text, isStale: text !== old };
-}
-
-function configLink(protocol: string, config: string): string {
-  const path = locateConfig(join(root, 'specs', protocol, config));
-  return relative(join(root, 'docs'), path).replaceAll('\\', '/');
 }

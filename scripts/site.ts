@@ -21,6 +21,7 @@ import { type ProgressLine, progressUnless } from './command/progress.ts';
 import { allModels, type LocatedModel, locateSpecified } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
 import { guarantees } from './readme/guarantees.ts';
+import { inBookOrder } from './readme/tables.ts';
 import { readText, root, shortPath, writeText } from './repository.ts';
 import { partPool } from './verify/part-pool.ts';
 
@@ -110,9 +111,10 @@ function writeAllPages(models: readonly LocatedModel[], folder: string): readonl
   const version = createHash('sha256')
     .update(JSON.stringify([shared.get('study.js'), builders]))
     .digest('hex');
+  const bundled = models.filter(({ word }) => guarantees.has(word));
   const pages = writePages(models, {
     version,
-    guarantees: textOf(join(root, 'docs', 'guarantees.md')),
+    compared: bundled.length === guarantees.size ? inBookOrder(bundled) : [],
     guaranteeOf: ({ word }) => guarantees.get(word),
     write: (file, text) => writeInto(folder, file, text),
     wordOf: ({ word }) => command(word),

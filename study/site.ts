@@ -36,8 +36,8 @@ export interface ScriptJob {
 export interface SiteOptions<M extends StudyModel> {
   /** Identifies the code that builds and plays the data. */
   readonly version: string;
-  /** The table of the bundled protocols' guarantees, as Markdown. */
-  readonly guarantees: string | undefined;
+  /** The models in the table of guarantees. Without any, the site has no such page. */
+  readonly compared: readonly M[];
   /** The model's guarantee in one line, if it has one. */
   readonly guaranteeOf: (model: M) => string | undefined;
   readonly write: (file: string, text: string) => void;
@@ -55,7 +55,7 @@ export interface WrittenPage<M> {
 /** Writes all pages, and returns those of the protocols, in the order of the models. */
 export function writePages<M extends StudyModel>(
   models: readonly M[],
-  { version, guarantees, guaranteeOf, write, wordOf }: SiteOptions<M>,
+  { version, compared, guaranteeOf, write, wordOf }: SiteOptions<M>,
 ): readonly WrittenPage<M>[] {
   const taken = new Set([
     'index',
@@ -102,7 +102,7 @@ export function writePages<M extends StudyModel>(
     ] as const;
     written.push({ model, name, scripts });
   }
-  const guides = guidePages(pages, guarantees);
+  const guides = guidePages(pages, compared);
   for (const guide of [...guides, ...ideas.map((idea) => ideaPage(idea, lessons))]) {
     write(`${guide.name}.html`, guide.page);
     documents.push(...guide.documents);

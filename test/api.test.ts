@@ -17,6 +17,7 @@ function listed(entry: string): readonly string[] {
 describe.each([
   ['lockstep/model', 'harness/model-api.ts'],
   ['lockstep', 'harness/lockstep.ts'],
+  ['lockstep/concurrent', 'concurrent/concurrent.ts'],
   ['lockstep/node', 'impl/runtime/node.ts'],
 ])('%s', (entry, file) => {
   const exported = exportsOf(file);

@@ -47,7 +47,8 @@ export interface Scope extends FaultScope {
   readonly config: string;
   /**
    * Values that replace the configuration's constants, as plain data, in every mapped specification that declares them.
-   * A key `Module!Name` applies only to the mapping of that module.
+   * A key `Module!Name` applies only to the mapping of that module. Each distinct set compiles the specification again,
+   * so in settings, give a constant that only bounds the run one generous value.
    */
   readonly constants?: Readonly<Record<string, unknown>>;
   readonly protocol: Protocol;
@@ -69,6 +70,7 @@ export interface Excuse {
 }
 
 export interface RefineScope extends Scope {
+  /** With more worlds than this, the verdict is `unknown`. */
   readonly worldsMax: number;
   /** The mapping to the specification of `config`. Default: the model's. */
   readonly mapping?: Mapping;
@@ -83,7 +85,8 @@ export interface RefineScope extends Scope {
 
 /**
  * How the protocol runs as a real cluster (`lockstep run`, `call` and `test-drive`). Missing fields are taken from
- * `replay`, whose sizes and workloads are small.
+ * `replay`, whose sizes and workloads are small. Its functions see copies of the states, whose strings are cut to 256
+ * characters once a state has 4 million.
  */
 export interface RunScope {
   /**
@@ -144,7 +147,11 @@ export interface FurtherMapping {
   readonly config: string;
 }
 
-/** The model's statement about the fair actions of its specification. See replay/at-rest.ts. */
+/**
+ * The model's statement about the fair actions of its specification. The check needs a mapping without hidden
+ * variables, and is `vacuous` if no run comes to rest. replay/at-rest.ts lists the states and actions that it leaves
+ * out.
+ */
 export interface FairnessRule {
   /** Actions of Next that may stay enabled at rest, each with the reason. */
   readonly waived?: Readonly<Record<string, string>>;
@@ -185,13 +192,17 @@ export interface Model extends ChecksBySetup {
   readonly revisions?: readonly Revision[];
   /** The export of the generated file `recorded.ts` beside the model. */
   readonly recorded?: Recorded;
+  /** The configurations to model-check. `verify` checks one named `...Large.cfg` only with `--thorough`. */
   readonly configs: readonly ModelConfig[];
   readonly mapping: Mapping;
   /** Mappings to further modules. Replay checks them in the same runs as `mapping`. */
   readonly mappings?: readonly FurtherMapping[];
   /** What may differ between a start from compacted records and one from all records. Default: nothing. */
   readonly compaction?: CompactionRule;
-  /** If given, even empty, a fair action that is enabled when the code is at rest is a violation, not a warning. */
+  /**
+   * If given, even empty, a fair action that is enabled when the code is at rest is a violation, not a warning.
+   * Warnings come only from the first 40 runs.
+   */
   readonly fairness?: FairnessRule;
   /** If given, even empty, a finding of the general checks of duplicates and retries is a violation, not a warning. */
   readonly messageChecks?: MessageChecks;
@@ -199,19 +210,31 @@ export interface Model extends ChecksBySetup {
   readonly soak?: SoakScope;
   /** For random replay: generous bounds, real network. */
   readonly replay: Scope & {
+    /** The number of random runs. */
     readonly histories: number;
+    /** The most events of a run before it settles. */
     readonly eventsMax: number;
-    /** The number of events after which a history stops settling, and `settled` is checked. Default: 1,000, plus two for each message in flight. */
+    /**
+     * The number of events after which a history stops settling, and `settled` is checked. Default: 1,000, plus two for
+     * each message in flight. A failure of a run that reaches it says `unfinished`.
+     */
     readonly settleEventsMax?: number;
-    /** Further histories, each with a drawn setting. See `defineSettings`. */
+    /**
+     * Further histories, each with a drawn setting. See `defineSettings`. `replay --file` refuses a setting that the
+     * model does not draw, and `refine`, `drive` and `replay --record` use none. A variant of a model inherits the
+     * settings, so replace them together with its `protocol` or `config`.
+     */
     readonly settings?: Settings;
-    /** The sets of nodes that may stay down for good. Further histories settle with one of them down. */
+    /**
+     * The sets of nodes that may stay down for good. Further histories settle with one of them down. They respect
+     * `crashable` and `crashesMax`. If settings change the nodes, return this field from their `scope`.
+     */
     readonly survives?: readonly (readonly NodeId[])[];
     /** Set by the harness in the copy of a model that runs with a setting, or with nodes down. */
     readonly variation?: Variation;
     /**
-     * Must hold after the harness has healed partitions, restarted nodes and delivered all messages. Default: every call has
-     * been answered.
+     * Must hold after the harness has healed partitions, restarted nodes and delivered all messages. Default: every
+     * call has been answered. Use `() => undefined` if a client may wait forever.
      */
     readonly settled?: ((world: World, run: FinishedRun) => string | undefined) | undefined;
   };

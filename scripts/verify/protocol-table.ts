@@ -1,7 +1,4 @@
-/**
- * All protocols side by side, from result types only: the table at the end of `verify`, its slowest parts, and the figures of
- * the table in docs/results.md.
- */
+/** All protocols side by side, from result types only: the table at the end of `verify`, and its slowest parts. */
 import { byTopic } from '../../harness/conformance/report/by-topic.ts';
 import type { RefineResult } from '../../harness/conformance/result.ts';
 import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
@@ -59,30 +56,8 @@ function boundsOf({ soak }: ProtocolResult): string {
 }
 
 /** The distinct states of the passing configurations. */
-function statesOf({ check }: ProtocolResult): number {
+export function statesOf({ check }: ProtocolResult): number {
   return check.reduce((sum, { verdict, distinct }) => sum + (verdict === 'ok' ? distinct : 0), 0);
-}
-
-/** Everything that counts of a protocol but for the verdict, as plain text. */
-export function protocolCells(result: ProtocolResult): readonly string[] {
-  const { name, check, replay, refine, mutants } = result;
-  const passing = check.filter(({ verdict }) => verdict === 'ok');
-  const properties = new Set(passing.flatMap((each) => each.properties));
-  const bitten = Object.values(replay.faults).reduce((sum, fault) => sum + fault.bitten, 0);
-  return [
-    plain(name),
-    count(statesOf(result)),
-    count(Math.max(0, ...passing.map(({ depth }) => depth))),
-    count(properties.size),
-    count(replay.histories),
-    count(replay.events),
-    count(bitten),
-    count(replay.operations),
-    fraction(refine.explained, refine.steps),
-    edgesOf(refine),
-    fraction(mutants.killed, mutants.total),
-    duration(secondsOf(result)),
-  ];
 }
 
 /** `covered/total`. Waived edges are listed separately and do not count as covered. */

@@ -1,4 +1,6 @@
 /** The pages that belong to no protocol: the ideas, "How to read TLA+", and the table of guarantees. */
+import { guaranteesOf } from '../../harness/conformance/analysis/guarantees.ts';
+import type { Model } from '../../harness/conformance/model.ts';
 import { markup } from '../../harness/conformance/report/markup.ts';
 import type { ConfigData } from '../player/data.ts';
 import { documentOf, neighboursView } from './document.ts';
@@ -14,10 +16,29 @@ export interface Guide {
   readonly documents: readonly SearchDocument[];
 }
 
-/** The table of guarantees is included if the site has a page for each of its protocols. */
-export function guidePages(pages: ReadonlySet<string>, guarantees = ''): readonly Guide[] {
-  const listed = [...guarantees.matchAll(/^\| \[([\w-]+)\]/gm)].map(([, name = '']) => name);
-  const isComplete = listed.length > 0 && listed.every((name) => pages.has(name));
+function guaranteesText(models: readonly Model[]): string {
+  const rows = models.map((model) => {
+    const { consistency, availableDuring, recoversFrom } = guaranteesOf(model);
+    const cells = [consistency, availableDuring, recoversFrom].map(
+      (items) => items.join('; ').replaceAll('*', '\\*') || 'none',
+    );
+    return `| [${model.name}](../specs/${model.name}) | ${cells.join(' | ')} |`;
+  });
+  return `# Guarantees
+
+Which protocol gives which consistency, and stays available under which faults. \`lockstep verify\` checks each entry.
+
+Nothing is claimed for a fault that is not listed. A star marks one that is tested only at certain nodes, or during which only certain clients are served.
+
+| protocol | client histories are | available during | recovers from |
+| --- | --- | --- | --- |
+${rows.join('\n')}`;
+}
+
+export function guidePages(
+  pages: ReadonlySet<string>,
+  compared: readonly Model[],
+): readonly Guide[] {
   const guide = (
     name: string,
     title: string,
@@ -34,7 +55,9 @@ export function guidePages(pages: ReadonlySet<string>, guarantees = ''): readonl
   };
   return [
     guide('tla', 'How to read TLA+', tlaGuide, lockData.configs),
-    ...(isComplete ? [guide('guarantees', 'Which protocol guarantees what', guarantees)] : []),
+    ...(compared.length > 0
+      ? [guide('guarantees', 'Which protocol guarantees what', guaranteesText(compared))]
+      : []),
   ];
 }
 

@@ -1,21 +1,22 @@
-/** docs/book.md has a complete row for every section of the book, and agrees with the models. */
+/** docs/data/book.csv has a complete row for every section of the book, and agrees with the models. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadModel } from '../../scripts/models/load-model.ts';
-import { guaranteesTable, inBookOrder } from '../../scripts/readme/tables.ts';
+import { bookFile, guaranteesFile } from '../../scripts/readme/data-files.ts';
+import { inBookOrder } from '../../scripts/readme/tables.ts';
 import { protocolNames, root } from '../../scripts/repository.ts';
 
-const page = (name: string) => readFileSync(join(root, 'docs', name), 'utf8');
+const page = (name: string) => readFileSync(join(root, 'docs/data', name), 'utf8');
 const models = inBookOrder(await Promise.all(protocolNames().map(loadModel)));
-const rows = [...page('book.md').matchAll(/^\| ([\d.]+) \|(.*)\|(.*)\|(.*)\|$/gm)].map(
-  ([, section = '', title = '', covered = '', reading = '']) => ({
-    section,
-    title,
-    covered,
-    reading,
-  }),
-);
+const rows = page('book.csv')
+  .split('\n')
+  .slice(1, -1)
+  .map((line) => {
+    const [section, title, protocols, otherwise, reading = '', links = ''] =
+      line.match(/(?<=^|,)("[^"]*"|[^,]*)/g)!;
+    return { section, title, covered: protocols || otherwise, reading, links };
+  });
 
 /** The number of sections in each of the 34 chapters. */
 const sectionCounts = [
@@ -32,27 +33,19 @@ test('there is a row for every chapter and section, in order', () => {
   expect(sections).toEqual(expect.arrayContaining(models.flatMap(({ book = [] }) => book)));
 });
 
-test('every row has a link or says that there is nothing to verify, and links its further reading', () => {
+test('every row says what covers it, and links its further reading', () => {
   const incomplete = rows.filter(
-    ({ title, covered, reading }) =>
-      !/\]\(|^ Nothing to verify: \w/.test(covered) ||
-      title.trim() === '' ||
-      reading.split(';').some((source) => !source.includes('](http')),
+    ({ title, covered, reading, links }) =>
+      !title || !covered || links.match(/https?:/g)?.length !== reading.split(';').length,
   );
   expect(incomplete).toEqual([]);
 });
 
 test('a row lists exactly the protocols whose models name its section', () => {
-  for (const { section, covered } of rows) {
-    const listed = [...covered.matchAll(/\(\.\.\/specs\/([\w-]+)\)/g)].map(([, name]) => name);
-    const named = models
-      .filter(({ book = [] }) => book.some((each) => `${each}.`.startsWith(`${section}.`)))
-      .map(({ name }) => name);
-    expect([section, ...listed.sort()]).toEqual([section, ...named.sort()]);
-  }
+  expect(page('book.csv')).toBe(bookFile(page('book.csv'), models));
   expect(models.filter(({ book = [] }) => book.length === 0)).toEqual([]);
 });
 
 test('the table of guarantees is that of the models', () => {
-  expect(page('guarantees.md')).toContain(`\n${guaranteesTable(models)}\n\n`);
+  expect(page('guarantees.csv')).toBe(guaranteesFile(models));
 });

@@ -2,20 +2,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { initialObjects } from '../../scripts/judge/initial-objects.ts';
 import { root } from '../../scripts/repository.ts';
 import { lockstep } from './command.ts';
 
 const page = readFileSync(join(root, 'docs/judging-histories.md'), 'utf8');
-
-describe('docs/history-formats.md', () => {
-  it('says of every object what it can hold at first', () => {
-    const formats = readFileSync(join(root, 'docs/history-formats.md'), 'utf8');
-    const rows = formats.slice(formats.indexOf('### Initial state')).split('\n');
-    for (const [name, { takes }] of Object.entries(initialObjects))
-      expect(rows.find((line) => line.includes(`\`${name}\``))).toContain(`| ${takes} |`);
-  });
-});
 
 describe('the object of one’s own in docs/judging-histories.md', () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-judging-'));

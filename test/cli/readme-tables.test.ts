@@ -3,20 +3,15 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadModel } from '../../scripts/models/load-model.ts';
+import { refinementFile, resultsFile } from '../../scripts/readme/data-files.ts';
 import { guarantees } from '../../scripts/readme/guarantees.ts';
-import {
-  countsTable,
-  inBookOrder,
-  protocolList,
-  refinementTable,
-  withTable,
-} from '../../scripts/readme/tables.ts';
+import { inBookOrder, protocolList, withTable } from '../../scripts/readme/tables.ts';
 import { protocolNames, root } from '../../scripts/repository.ts';
 import { OwnFolder } from './own-folder.ts';
 import { lamp } from './results.ts';
 
 const marked = (name: string) => `<!-- ${name}: npm run readme -->\nold\n<!-- /${name} -->\n`;
-const rowsOf = (table: string) => table.split('\n').slice(2);
+const rowsOf = (table: string) => table.split('\n').slice(1, -1);
 
 test('only the text between the markers is replaced', () => {
   const once = withTable(`Before\n${marked('a')}${marked('b')}`, 'a', '| a |', 'x.md');
@@ -51,40 +46,38 @@ test('the manual lists the guarantees as they are written', async () => {
 });
 
 test('the counts omit the times', async () => {
-  expect(rowsOf(countsTable([{ model: await loadModel('saga'), result: lamp }]))).toEqual([
-    '| [lamp](../specs/lamp) | 1,234 | 9 | 2 | 2,000 | 61,204 | 813 | 8,112 | 1/1 | ok |',
+  expect(rowsOf(resultsFile([{ model: await loadModel('saga'), result: lamp }]))).toEqual([
+    'lamp,1234,9,2,2000,61204,813,8112,1,1,ok',
   ]);
 });
 
-test('the ratios of a refinement stand beside the scopes that were explored, and no others', async () => {
+test('the counts of a refinement stand beside the scopes that were explored, and no others', async () => {
   const model = await loadModel('two-phase-commit');
   const scopes = ['Participant', ''].map((name) => ({
     ...lamp.refine,
     config: `MCTwoPhaseCommitRefine${name}.cfg`,
   }));
   const result = { ...lamp, refine: { ...lamp.refine, scopes } };
-  expect(rowsOf(refinementTable([{ model, result }], (_, config) => config))).toEqual([
-    '| lamp | 41,877/41,877 | 2,200/2,204, 4 waived | ' +
-      '[3 nodes, 1 crash](MCTwoPhaseCommitRefineParticipant.cfg); [4 nodes, no crash](MCTwoPhaseCommitRefine.cfg) |',
+  expect(rowsOf(refinementFile([{ model, result }]))).toEqual([
+    'lamp,MCTwoPhaseCommitRefineParticipant.cfg,3,1,41877,41877,2204,2200,4',
+    'lamp,MCTwoPhaseCommitRefine.cfg,4,0,41877,41877,2204,2200,4',
   ]);
 });
 
 test('the command writes all pages, and --check only reports', async () => {
   const own = new OwnFolder();
   try {
-    for (const folder of ['docs', 'out/latest'])
+    for (const folder of ['docs/data', 'out/latest'])
       mkdirSync(join(own.path, folder), { recursive: true });
     writeFileSync(join(own.path, 'docs/protocols.md'), marked('protocols'));
-    writeFileSync(join(own.path, 'docs/results.md'), marked('counts') + marked('refinement'));
-    writeFileSync(join(own.path, 'docs/guarantees.md'), marked('guarantees'));
+    writeFileSync(join(own.path, 'docs/data/book.csv'), '13.2,Sagas,old,\n');
     own.write('out/latest/verify.json', { protocols: [] });
     expect((await own.run('readme')).stderr).toContain('the last verify did not include');
     const protocols = protocolNames().map((name) => ({ ...lamp, name }));
     own.write('out/latest/verify.json', { protocols });
     expect((await own.run('readme', '--check')).status).toBe(4);
-    expect((await own.run('readme')).stdout).toBe(
-      'docs/protocols.md is written\ndocs/guarantees.md is written\ndocs/results.md is written\n',
-    );
+    expect((await own.run('readme')).stdout).toMatch(/^(docs\S+ is written\n){6}$/);
+    expect(readFileSync(join(own.path, 'docs/data/book.csv'), 'utf8')).toBe('13.2,Sagas,saga,\n');
     const checked = await own.run('readme', '--check', '--json');
     expect(JSON.parse(checked.stdout)).toMatchObject({ exitCode: 0, state: 'up to date' });
   } finally {

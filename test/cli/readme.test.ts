@@ -20,11 +20,14 @@ const readme = readFileSync(join(root, 'README.md'), 'utf8');
 
 const commands = readFileSync(join(root, 'docs', 'commands.md'), 'utf8');
 
-test('the page of commands lists the verbs that there are', async () => {
-  const listed = [...commands.matchAll(/^\| `([a-z-]+)[^|]*\| /gm)].map(([, verb]) => verb);
+test('the manual uses only commands that exist', async () => {
+  const used = pages.flatMap(
+    (page) => readFileSync(join(root, page), 'utf8').match(/(?<=npx lockstep )[a-z][a-z-]*/g) ?? [],
+  );
   const { stdout: help } = await lockstep(['--help']);
   const verbs = [...help.matchAll(/^ {2}([a-z][a-z-]*) .*/gm)].map(([, verb]) => verb);
-  expect(listed.sort()).toEqual(verbs.filter((verb) => verb !== 'help').sort());
+  expect(used).toContain('verify');
+  expect(used.filter((verb) => !verbs.includes(verb))).toEqual([]);
 });
 
 test('the page of commands lists the exit codes that there are', () => {

@@ -7,7 +7,6 @@ import { FixedLock, Lock } from '../../examples/concurrent/lock.ts';
 import { Checkout, FixedCheckout } from '../../examples/concurrent/payment.ts';
 import { FixedPool, Pool } from '../../examples/concurrent/pool.ts';
 import { cacheTest, lockTest, paymentTest, poolTest } from '../../examples/concurrent/tests.ts';
-import { exportsOf } from '../api-exports.ts';
 import { cases } from '../effort.ts';
 import { summary } from './support.ts';
 
@@ -48,12 +47,4 @@ test('assertConcurrent throws the report that the manual shows, except for its l
   const error = await assertConcurrent(cacheTest(Cache)).catch((thrown) => thrown);
   const withoutLines = (text: string) => text.replace(/cache\.\w+:\d+/g, 'cache');
   expect(withoutLines(page)).toContain(withoutLines(error.message));
-});
-
-test('the manual lists exactly the exports of the entry, and each has a doc comment', () => {
-  const exported = exportsOf('concurrent/concurrent.ts');
-  const cells = page.split('## Exports')[1]?.match(/^\| `[^|]*/gm) ?? [];
-  const listed = cells.flatMap((cell) => cell.match(/(?<=(?:^\||,) `)\w+/g) ?? []);
-  expect(listed.toSorted()).toEqual(exported.map(({ name }) => name).toSorted());
-  expect(exported.filter(({ comment }) => comment === '')).toEqual([]);
 });

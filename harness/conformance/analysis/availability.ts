@@ -3,7 +3,7 @@ import type { NodeId } from '../../../impl/protocol.ts';
 import type { Plan } from '../soak/plan.ts';
 import { type Call, Experiment } from './experiment.ts';
 
-/** `degraded`: some calls succeed, but others hang, or clearly more fail than before. */
+/** `degraded`: some calls succeed, but others hang, or the success rate is below 80 % of the usual one. */
 export type Service = 'available' | 'degraded' | 'unavailable' | 'not tried';
 
 export interface Outage {

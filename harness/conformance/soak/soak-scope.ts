@@ -81,20 +81,29 @@ export interface SoakClientView<Setting = Any, Memory = Any> extends SoakView<Se
   readonly last: RecordedOperation | undefined;
 }
 
-/** The built-in lasting faults. docs/soak.md describes them. */
+/** The built-in lasting faults. */
 export type LastingFaultKind =
+  /** Servers crash and stay down. */
   | 'node down'
   | 'minority down'
   | 'all down'
+  /** Servers are cut off from all other nodes. */
   | 'node isolated'
   | 'minority isolated'
+  /** One server cannot send, or cannot receive. */
   | 'outbound partition'
   | 'inbound partition'
+  /** One server is cut off from the other servers, but not from the remaining nodes. */
   | 'partial partition'
+  /** Two servers cannot reach each other. */
   | 'one link cut'
+  /** No message arrives. */
   | 'network outage'
+  /** Lossy links lose the share `lossRate`. */
   | 'packet loss'
+  /** One server's messages take `delayTicks` longer. */
   | 'slow node'
+  /** One server takes no step, and later continues. */
   | 'hung node';
 
 /** A lasting fault with options. It has a built-in `kind`, or a `name` and its own `begin` or `blocks`. */
@@ -171,7 +180,10 @@ export interface SoakBounds<Setting = Any> {
   readonly messagesPerTickInOutage?: Bound<Setting>;
   readonly messagesPerTickAtRest?: Bound<Setting>;
   readonly openCallsAtRest?: Bound<Setting>;
-  /** The factor by which the states of all nodes grow between the first and the last calm phase. */
+  /**
+   * The factor by which the states of all nodes grow between the first and the last calm phase. The load's data must
+   * therefore reach its full size early. Sizes are estimates. Linear growth gives about 3, so 1.5 is a good bound.
+   */
   readonly stateGrowth?: Bound<Setting, number | Growth>;
   /** The same for files and compacted records. */
   readonly diskGrowth?: Bound<Setting, number | Growth>;
@@ -254,7 +266,10 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   readonly ticks?: PerSetting<Setting, number>;
   /** The time between the end of the load and the rest. Default: a phase, or `recoveryTicks` if that is longer. */
   readonly settleTicks?: PerSetting<Setting, number>;
-  /** Default: one run without faults and two for each lasting fault, but at least 4. */
+  /**
+   * Default: one run without faults and two for each lasting fault, but at least 4. While a fault, bound or property is
+   * untested, up to eight times as many are made.
+   */
   readonly runs?: number;
   /** With fewer successes in a run, the soak is `vacuous`. Default: 20. */
   readonly successesMin?: number;

@@ -1,26 +1,8 @@
 import { expect, test } from 'vitest';
-import {
-  protocolCells,
-  protocolTable,
-  slowestParts,
-} from '../../../scripts/verify/protocol-table.ts';
+import { protocolTable, slowestParts } from '../../../scripts/verify/protocol-table.ts';
 import { lamp } from '../results.ts';
 
 test('the table has one row for each protocol, and counts only models that hold', () => {
-  expect(protocolCells(lamp)).toEqual([
-    'lamp',
-    '1,234',
-    '9',
-    '2',
-    '2,000',
-    '61,204',
-    '813',
-    '8,112',
-    '41,877/41,877',
-    '2,200/2,204, 4 waived',
-    '1/1',
-    '7.10 s',
-  ]);
   expect(protocolTable([lamp, { ...lamp, name: 'torch', verdict: 'vacuous' }]).split('\n')).toEqual(
     [
       expect.stringMatching(/^protocol +states +steps .* verdict$/),

@@ -64,6 +64,22 @@ export function frequentMessages(phases: readonly Phase[], by: keyof Traffic): r
   return section('Messages by type', rows.slice(0, rowsMax));
 }
 
+/** What keeps a run busy: the message or timer that caused most of these steps. */
+export function commonestStep(steps: readonly TimedStep[]): string {
+  const counts = new Map<string, number>();
+  for (const step of steps) counts.set(causeOf(step), (counts.get(causeOf(step)) ?? 0) + 1);
+  const [cause, count] = [...counts].sort(([, a], [, b]) => b - a)[0] ?? ['anything', 0];
+  const ticks = (steps.at(-1)?.at ?? 0) - (steps[0]?.at ?? 0);
+  return `its last ${steps.length} steps took ${rounded(ticks)} ticks, and ${count} of them handled ${cause}`;
+}
+
+function causeOf({ event, node }: TimedStep): string {
+  if (event.type === 'deliver') return `the message ${event.message.type} at ${node}`;
+  return event.type === 'timer'
+    ? `the timer "${event.timer}" at ${node}`
+    : `the event '${event.type}' at ${node}`;
+}
+
 export function grownParts(early: Sizes, late: Sizes): readonly string[] {
   const rows = [...late.parts]
     .map(([part, bytes]) => ({ part, before: early.parts.get(part) ?? 0, bytes }))

@@ -217,6 +217,7 @@ function withLastingFault(run: Run, fault: PlannedFault): void {
     measureRate(session, 'messagesPerTickInOutage', `during "${named}"`);
   }
   const wasLoaded = metLoad(session, calls);
+  if (session.isExhausted && wasLoaded) count(run, fault.name);
   const recovery = begin(session, 'recovery');
   if (end() && wasLoaded) count(run, fault.name);
   session.faulty = [];

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
 import type { TimedStep } from '../timed/timed-property.ts';
 import { Driver } from './driver.ts';
-import { lastSteps, rounded, timeline } from './explain.ts';
+import { commonestStep, lastSteps, rounded, timeline } from './explain.ts';
 import { Load } from './load.ts';
 import { Meter } from './meter.ts';
 import { type BoundName, limitOf, type Plan, resolved } from './plan.ts';
@@ -148,6 +148,10 @@ export class Session {
 
   lastSteps(node?: NodeId): readonly string[] {
     return lastSteps(this.#recent, node);
+  }
+
+  commonestStep(): string {
+    return commonestStep(this.#recent.slice(-recentStepsMax));
   }
 
   /** Ends the checks of nodes and steps, which describe the options of the setting. */

@@ -74,7 +74,7 @@ export class Summary {
     const { successesMin = 20 } = this.#model.soak;
     if (isExhausted)
       this.#exhausted.push(
-        `run ${plan.run} used up its budget of events at tick ${rounded(now)}, in the phase "${meter.phase.kind}"`,
+        `run ${plan.run} used up its budget of events at tick ${rounded(now)}, in the phase "${meter.phase.kind}": ${run.session.commonestStep()}`,
       );
     else if (successes < successesMin && plan.stress === undefined)
       this.#shortfalls.push(

@@ -272,11 +272,13 @@ test('the soak goes on until every fault has taken effect, unless its runs are f
   expect(shortfalls.join('\n')).toMatch(/"node isolated" never took effect/);
 });
 
-test('a run that never gets past one moment is unknown', () => {
+test('a run that never gets past one moment is unknown, and names the cause', () => {
   const step = { state: null, effects: [{ kind: 'setTimer', timer: 'spin', ticks: 0 } as const] };
   const program = () => ({ start: () => step, receive: () => step, timeout: () => step });
   const cluster = () => ({ name: 'spin', nodes: ['n'], clients: [], program });
-  expect(soaked(undefined, { cluster, bounds: {}, runs: 1 }).verdict).toBe('unknown');
+  const { verdict, shortfalls } = soaked(undefined, { cluster, bounds: {}, runs: 1 });
+  expect(verdict).toBe('unknown');
+  expect(shortfalls[0]).toMatch(/took 0 ticks, and 200 of them handled the timer "spin" at n/);
 });
 
 test.each<[object, RegExp]>([

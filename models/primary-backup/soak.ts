@@ -43,6 +43,11 @@ function isInSync(view: SoakView): boolean {
   return sameData(assigned, inSync);
 }
 
+function majorityWithPrimary(view: SoakView): readonly string[] {
+  const { inSync = [] } = coordinatorOf(view)?.membership ?? {};
+  return [...new Set([...primaryOf(view), ...inSync])].slice(0, Math.floor(inSync.length / 2) + 1);
+}
+
 function rotate(view: SoakView<Setting>): readonly Event[] {
   const { setting, now, isLoaded, faulty } = view;
   if (!setting.rotates || !isLoaded || now % 200 !== 100 || faulty.length > 0 || !isInSync(view))
@@ -95,12 +100,8 @@ export const soak = defineSoak<Setting>({
     { name: 'the coordinator is down', kind: 'node down', among: ['coordinator'] },
   ],
   recoversFrom: [
+    { name: 'a majority is down', kind: 'all down', among: majorityWithPrimary },
     'all down',
-    {
-      name: 'all but two servers are down',
-      kind: 'all down',
-      among: ({ setting }) => serversOf(setting).slice(0, -2),
-    },
   ],
   runs: 9,
   ticks: 200,

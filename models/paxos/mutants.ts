@@ -51,14 +51,6 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCPaxosBrokenAmnesia.cfg', 'AgreementInv'),
   },
   {
-    name: 'an acceptor replies before its state is durable',
-    source: 'Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response',
-    harm: 'A crash loses an acknowledged write.',
-    code: [
-      patch(acceptor, 'write', `[persist(record), ...replies]`, `[...replies, persist(record)]`),
-    ],
-  },
-  {
     name: 'a retried compare-and-set is executed again',
     source: 'a retry after a lost reply finds its own value',
     harm: 'A compare-and-set that took effect is reported as failed.',

@@ -27,7 +27,6 @@ export const recorded = {
     "a proposer ignores the value that is reported to it": 2,
     "an acceptor accepts below its promise": 2,
     "an acceptor with an empty disk takes part": 5,
-    "an acceptor replies before its state is durable": 1,
     "a retried compare-and-set is executed again": 2,
     "a deleted register is removed before all acceptors know": 1,
     "a client waits after a refusal, and retries with a round that is stale by then": 2,

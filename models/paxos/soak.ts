@@ -24,11 +24,18 @@ const acceptorsOf = ({ acceptors }: Setting): readonly NodeId[] => nodeNames('a'
 /** The first four timeouts of a request. Each is followed by a ballot with priority, which only another such ballot defeats. */
 const fourTimeouts = 10 + 20 + 40 + 80;
 
+/** The longest timeout may have just begun. */
+const faultTicks = 80 + fourTimeouts;
+
+/** When each writer made its open request. */
+type CalledAt = Map<NodeId, number>;
+
 const collectTicks = 100;
 
-function load(view: SoakClientView<Setting>): Operation {
+function load(view: SoakClientView<Setting, CalledAt>): Operation {
   const { client, setting, random, sequence, last } = view;
   if (readers.includes(client)) return { type: 'get', key: `absent ${sequence}` };
+  view.memory.set(client, view.now);
   const key = random.pick(keysOf(setting));
   const seen = last?.outcome?.type === 'ok' ? last.outcome.output : null;
   const value = `v${sequence}`;
@@ -43,7 +50,10 @@ function load(view: SoakClientView<Setting>): Operation {
 const contention =
   'under contention a register may forget a request, which then ends with info; starvationTicks bounds the effect';
 
-export const soak = defineSoak<Setting>({
+const forgetful =
+  'with a slow quorum, one request of each rival fills the register, so any number of answers in a row may be info';
+
+export const soak = defineSoak<Setting, CalledAt>({
   draw: (fc) =>
     fc.record({
       acceptors: fc.constantFrom(3, 5),
@@ -52,6 +62,7 @@ export const soak = defineSoak<Setting>({
       distance: fc.constantFrom(1, 2),
       isLate: fc.boolean(),
     }),
+  memory: () => new Map(),
   cluster: (setting) =>
     paxos({
       acceptors: acceptorsOf(setting),
@@ -71,7 +82,10 @@ export const soak = defineSoak<Setting>({
       .filter((node) => state<Acceptor>(node)?.formatted === false)
       .map(format),
   finalReads: ({ setting }) => keysOf(setting).map((key) => ({ type: 'get', key })),
-  survives: ['minority down', 'outbound partition', 'slow node'],
+  survives: (['minority down', 'outbound partition', 'slow node'] as const).map((kind) => ({
+    kind,
+    ticks: 2 * faultTicks,
+  })),
   recoversFrom: ['all down'],
   runs: 5,
   // A register is collected after two periods, which are up to 40 ticks longer. A lost duel takes two more.
@@ -79,9 +93,9 @@ export const soak = defineSoak<Setting>({
   stress: { build: paxos },
   bounds: {
     starvationTicks: fourTimeouts,
-    // The longest timeout may have just begun.
-    recoveryTicks: 80 + fourTimeouts,
-    failoverTicks: 80 + fourTimeouts,
+    recoveryTicks: faultTicks,
+    failoverTicks: ({ remembered, isLate }) =>
+      remembered < writers.length && isLate ? { waived: forgetful } : faultTicks,
     errorRate: { waived: contention },
     errorRateWithFault: { waived: contention },
     messagesPerTickAtRest: 0,
@@ -90,6 +104,14 @@ export const soak = defineSoak<Setting>({
     diskGrowth: 1.5,
   },
   checks: [
+    {
+      name: 'every request is answered in time while a minority is faulty',
+      at: 'always',
+      holds: ({ faulty, setting, memory, now }) =>
+        faulty.length === 0 ||
+        2 * faulty.length > setting.acceptors ||
+        [...memory.values()].every((calledAt) => now - calledAt <= faultTicks),
+    },
     {
       name: 'no empty register remains, also of a client that has crashed or given up',
       at: 'rest',

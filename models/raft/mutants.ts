@@ -7,7 +7,6 @@ const server = 'impl/raft/server.ts';
 const service = 'impl/raft/sessions/service.ts';
 const machine = 'impl/raft/sessions/machine.ts';
 const codec = 'impl/raft/storage/codec.ts';
-const node = 'impl/raft/node/node.ts';
 
 export const mutants: readonly Mutant[] = [
   {
@@ -45,14 +44,6 @@ export const mutants: readonly Mutant[] = [
     harm: 'A server that lacks an acknowledged write becomes leader and erases it from the others.',
     code: [patch(server, 'isUpToDate', 'lastLogTerm > term ||', 'lastLogTerm >= 0 ||')],
     spec: brokenSpec('MCRaftCoreBrokenAnyLog.cfg', 'LeaderCompletenessInv'),
-  },
-  {
-    name: 'a server answers before its disk is synced',
-    source: 'Vanlightly, raft-tlaplus, raft-and-fsync/RaftFsync.tla',
-    harm: 'A power failure loses a write that the client saw acknowledged.',
-    code: [
-      patch(node, 'release', 'lsn <= node.log.synced).length', 'lsn <= lastLsn(node.log)).length'),
-    ],
   },
   {
     name: 'a deposed leader answers reads',

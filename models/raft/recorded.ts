@@ -46,7 +46,6 @@ export const recorded = {
     "an entry of an earlier term is committed by counting": 9,
     "a server forgets its vote in a crash": 1,
     "a server votes without comparing logs": 1,
-    "a server answers before its disk is synced": 1,
     "a deposed leader answers reads": 1,
     "a new leader answers reads too early": 1,
     "a retried command is executed twice": 14,

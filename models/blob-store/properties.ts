@@ -11,6 +11,7 @@ import {
   type StepProperty,
   sameData,
   stepProperty,
+  type TimedProperty,
   timerBounds,
   within,
 } from 'lockstep/model';
@@ -26,6 +27,7 @@ import {
   withChange,
 } from '../../impl/blob-store/stream-manager.ts';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
+import { observing } from '../lib/observing.ts';
 import { isTimer, outcomeIn } from '../lib/step-io.ts';
 import {
   type Cluster,
@@ -284,27 +286,32 @@ function ofCustodians(cluster: Cluster): readonly StepProperty[] {
         received(step, 'Report')?.round === step.before.manager.number ||
         sameData(step.before.reports, step.after.reports),
     ),
-    stepProperty<Custodian>(
-      'only surveys in a row without an answer count against a node, each of them once',
-      ({ node }) => isCustodian(node),
-      ({ before, after }) => {
-        const ends = before.survey !== undefined && before.survey !== after.survey;
-        return [...after.missed].every(([node, count]) =>
-          ends && before.reports.has(node)
-            ? count === 0
-            : count <= (before.missed.get(node) ?? 0) + Number(ends),
-        );
-      },
-    ),
-    stepProperty<Custodian>(
-      'a replica moves only from a node that has missed `deadScans` surveys, to a live one',
-      (step) => sent(step, 'Survey').length > 0,
-      ({ after: { survey = [], missed } }) => {
-        const isDead = (node: string): boolean => (missed.get(node) ?? 0) >= cluster.deadScans;
-        return survey.every(({ move }) => move === null || (isDead(move.from) && !isDead(move.to)));
-      },
-    ),
   ];
+}
+
+/** A survey lasts until the custodian's next request to the manager. */
+function replacesOnlyDeadNodes({ deadScans }: Cluster): TimedProperty {
+  return observing(
+    'a replica moves only from a node that has missed `deadScans` surveys in a row, to one that has not',
+    () => {
+      const detectors = new Map<string, { round?: number; missed: Map<string, number> }>();
+      return (step) => {
+        if (!isCustodian(step.node)) return undefined;
+        const { round, missed = new Map<string, number>() } = detectors.get(step.node) ?? {};
+        const [report, surveys] = [received(step, 'Report'), sent(step, 'Survey')];
+        if (report !== undefined && report.round === round) missed.delete(report.source);
+        const isDead = (node: string): boolean => (missed.get(node) ?? 0) >= deadScans;
+        const moves = surveys.flatMap(({ extents }) => extents.flatMap(({ move }) => move ?? []));
+        const wrong = moves.find(({ from, to }) => !isDead(from) || isDead(to));
+        for (const { dest } of surveys) missed.set(dest, (missed.get(dest) ?? 0) + 1);
+        if (sent(step, 'ClientRequest').length > 0) detectors.set(step.node, { missed });
+        if (surveys[0]) detectors.set(step.node, { round: surveys[0].round, missed });
+        if (step.after === undefined) detectors.delete(step.node);
+        if (moves.length === 0) return undefined;
+        return wrong === undefined || `one moves from ${wrong.from} to ${wrong.to}`;
+      };
+    },
+  );
 }
 
 export const checks = (cluster: Cluster): NodeChecks => ({
@@ -318,6 +325,7 @@ export const checks = (cluster: Cluster): NodeChecks => ({
     timerBounds({ storage: cluster.storageTicks, scan: [cluster.scanTicks, cluster.scanTicks] }),
   ],
   timed: [
+    replacesOnlyDeadNodes(cluster),
     within<FrontEnd>('a front end waits for extent nodes at most `storageTicks`', {
       appliesTo: (_, node) => isFrontEnd(node),
       pending: ({ upload, download }) =>

@@ -60,16 +60,6 @@ const stepProperties: readonly StepProperty[] = [
           key === received(step, 'Invalidate')?.key,
       ),
   ),
-  stepProperty<Cache>(
-    'an eviction passes over only keys that were read, and gives the oldest a second chance',
-    (step) => sent(step, 'Lease').length > 0,
-    ({ before: { queue, entries }, after }) => {
-      const keys = [...queue.values()];
-      const victim = keys.findIndex((key) => !after.entries.has(key));
-      const unread = keys.findIndex((key) => !entries.get(key)?.used);
-      return victim < 0 || unread < 0 || (unread <= 1 ? victim === unread : victim <= unread);
-    },
-  ),
   stepProperty<Database>(
     'a repeated or overtaken write changes no row',
     (step) => received(step, 'Write') !== undefined,

@@ -1,5 +1,5 @@
 /** The soak: producers keep the queues or the partitions full, while some work fails, takes longer, or ends as a dead letter. */
-import { defineSoak, type Event, type SoakView } from 'lockstep/model';
+import { defineSoak, type Event, reboot, type SoakView } from 'lockstep/model';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Consumer } from '../../impl/message-broker/consumer.ts';
 import type { Operation } from '../../impl/message-broker/message.ts';
@@ -10,7 +10,7 @@ import { type Cluster, membersOf, producers, protocolFor, subscriptionsOf } from
 import { drawCluster } from './settings.ts';
 import { fail, redrive, takeLonger } from './workload.ts';
 
-/** For each message, how often the operator has made its work fail or take longer. */
+/** For each message, how often the operator has made its work fail or take longer, and for each node, how often it has restarted it. */
 type Setbacks = Map<string, number>;
 
 const consumers = ['dave', 'erin', 'frank'];
@@ -22,6 +22,20 @@ const extensionsOf = ({ ticks }: Cluster): number => ticks.visibility / operator
 function storedIn({ state }: SoakView): readonly Stored[] {
   const queues = state<Broker>('broker')?.queues.values() ?? [];
   return [...queues].flatMap(({ messages }) => [...messages.values()]);
+}
+
+/** While a member is down and its session lasts, the other members and the broker restart, once each. */
+function rollingRestart({
+  faulty,
+  memory,
+  setting,
+}: SoakView<Cluster, Setbacks>): readonly Event[] {
+  const members = [...membersOf(setting).keys()];
+  if (!faulty.some((node) => members.includes(node))) return [];
+  const next = [...members, 'broker'].find((node) => !faulty.includes(node) && !memory.has(node));
+  if (next === undefined) return [];
+  memory.set(next, 1);
+  return reboot(next);
 }
 
 /** Of every eight messages, one takes longer, and one fails until it is a dead letter. Dead letters are redriven. */
@@ -37,7 +51,11 @@ function operator(view: SoakView<Cluster, Setbacks>): readonly Event[] {
     return [isSlow ? takeLonger(node) : fail(node)];
   });
   const dead = storedIn(view).filter(({ place }) => place === 'dead');
-  return [...setbacks, ...dead.map(({ number, queue }) => redrive(number, queue))];
+  return [
+    ...rollingRestart(view),
+    ...setbacks,
+    ...dead.map(({ number, queue }) => redrive(number, queue)),
+  ];
 }
 
 /** One consumer serves two rounds of turns, of which one is slow and one fails. Then the producer retries. */

@@ -5,7 +5,6 @@ import {
   type NodeChecks,
   type NotBeforeRule,
   notBefore,
-  stepProperty,
   timerBounds,
   within,
 } from 'lockstep/model';
@@ -56,29 +55,9 @@ function lease(
   };
 }
 
-const leasesOf = (broker: Broker): number => sessions(broker).length + inFlight(broker).length;
-
-const restartKeepsTimeouts = stepProperty<Broker>(
-  'if the broker restarts and hears from no consumer, all sessions and deliveries time out',
-  ({ node, before, after }) =>
-    node === 'broker' && sessions(before).length !== sessions(after).length,
-  ({ node, world }) => {
-    const program = world.protocol.program(node);
-    let { state, effects } = program.start(node, world.nodes.get(node)?.records ?? [], new Map());
-    for (let round = 0; round < 100 && leasesOf(state) > 0; round++)
-      effects = effects.flatMap((effect) => {
-        const step =
-          effect.kind === 'setTimer' ? program.timeout?.(state, effect.timer) : undefined;
-        state = step?.state ?? state;
-        return step?.effects ?? [];
-      });
-    return leasesOf(state) === 0;
-  },
-);
-
 export function checks({ ticks: { visibility, ...ticks } }: Cluster): NodeChecks {
   return {
-    stepProperties: [timerBounds(ticks), restartKeepsTimeouts],
+    stepProperties: [timerBounds(ticks)],
     timed: [
       within<Broker>('a message is visible again after its timeout', {
         appliesTo: isBroker,
@@ -87,6 +66,12 @@ export function checks({ ticks: { visibility, ...ticks } }: Cluster): NodeChecks
         ticks: visibility,
       }),
       notBefore('a message stays hidden for its timeout', lease(inFlight, extended, visibility)),
+      within<Broker>('a silent member loses its session, also after a restart of the broker', {
+        appliesTo: isBroker,
+        pending: sessions,
+        closes: (step) => (received(step, 'Join') ?? received(step, 'Fetch'))?.source,
+        ticks: ticks.session,
+      }),
       notBefore(
         'a member keeps its session after each heartbeat',
         lease(sessions, heartbeats, ticks.session),

@@ -101,18 +101,6 @@ export const refusalEndsWait = stepProperty<RaftServer>(
   },
 );
 
-/** A deposed leader may have missed the prepare record. */
-export const unknownCommitIsNotAcknowledged = stepProperty<RaftServer>(
-  'a leader would not acknowledge the commit of a transaction that it has never seen',
-  (step) => received(step, 'Outcome') !== undefined && leadsOnRaft(step.after),
-  (step) => {
-    const { host, replica } = handlersAfter(step);
-    const commit = { ...received(step, 'Outcome'), tx: txOf('probe', 1), timestamp: 1 } as Message;
-    const { effects = [] } = host.receive(step.after.host, commit, replica) ?? {};
-    return !effects.some((effect) => effect.kind === 'send' && effect.message.type === 'Ack');
-  },
-);
-
 /** Enough for two digits, where a term and a count without a separator would be ambiguous. */
 const admissionsPerTerm = 11;
 

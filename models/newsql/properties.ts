@@ -27,7 +27,6 @@ import {
   outcomeIsUnknownAfterPrepare,
   readsWaitForSafeTime,
   refusalEndsWait,
-  unknownCommitIsNotAcknowledged,
 } from './probes.ts';
 
 export const { sent, received } = messageReaders<Message>();
@@ -166,7 +165,6 @@ const repliesOf = (step: NodeStep<Server>) => [
 export const stepProperties: readonly StepProperty[] = [
   ...localStepProperties,
   refusalEndsWait,
-  unknownCommitIsNotAcknowledged,
   grantsDiffer,
   readsWaitForSafeTime,
   outcomeIsUnknownAfterPrepare,

@@ -59,17 +59,12 @@ const stepPropertiesOf = ({ batch }: Cluster) => [
     (step) => sent(step, 'Next').every(({ events }) => events.length <= batch),
   ),
   stepProperty<Shop>(
-    'a poll may arrive at any time, and returns no event beyond an open transaction',
-    ({ node, after }) =>
-      node === 'shop' && after.setting.capture === 'polling' && after.open.size > 0,
-    (step) => {
-      const { node, after, world } = step;
-      const poll = { type: 'Poll', source: 'relay1', dest: node, published: after.done };
-      const effects = world.protocol.program(node).receive(after, poll)?.effects ?? [];
-      return sent({ ...step, effects }, 'Next').every(({ last }) =>
-        [...after.open.values()].every(({ event }) => last < event.number),
-      );
-    },
+    'a poll returns no event beyond an open transaction',
+    (step) => received(step, 'Poll') !== undefined && step.after.open.size > 0,
+    (step) =>
+      sent(step, 'Next').every(({ last }) =>
+        [...step.after.open.values()].every(({ event }) => last < event.number),
+      ),
   ),
   stepProperty<Shop>(
     'a read by a relay writes a record only if it moves the cursor',

@@ -1,8 +1,39 @@
-/** The validation of the options. */
+/** The order of eviction, and the validation of the options. */
 
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
+import { call, createWorld, work } from '../../../harness/model-api.ts';
 import { leaseCache } from '../../../impl/lease-cache/lease-cache.ts';
+import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { expectRefusedOptions } from '../refused-options.ts';
+
+const protocol = leaseCache({
+  cache: 'cache',
+  database: 'database',
+  clients: ['alice'],
+  capacity: 3,
+});
+
+/** Whether the last of these reads is answered without the database. Each letter is a key. */
+function isHit(keys: string): boolean {
+  const reads = [...keys].flatMap((key) => [
+    work(...protocol.nodes),
+    call('alice', { type: 'get', key }),
+  ]);
+  const { world } = playedOrThrow(createWorld(protocol, { network: 'copies' }), [
+    ...reads,
+    work('alice', 'cache'),
+  ]);
+  return world.history.at(-1)?.outcome?.type === 'ok';
+}
+
+test.each([
+  ['the oldest key is evicted', 'abcd', 'bcd'],
+  ['a key that was read gets a second chance', 'abcad', 'acd'],
+  ['a key that was read once gets no third chance', 'abcadef', 'def'],
+  ['the oldest key is evicted if all were read', 'abcabcd', 'bcd'],
+])('%s', (_, reads, cached) => {
+  expect([...new Set(reads)].filter((key) => isHit(reads + key))).toEqual([...cached]);
+});
 
 test('invalid options are refused', () => {
   expectRefusedOptions(

@@ -8,11 +8,11 @@ export const recorded = {
   },
   costs: {
     "messagesPerOperation": 70.2,
-    "messagesPerOperationWithFault": 54.2,
+    "messagesPerOperationWithFault": 56.9,
     "bytesPerOperation": 8790,
-    "bytesPerOperationWithFault": 7340,
-    "messagesPerTickInOutage": 0.8,
-    "messagesPerTickAtRest": 0.95,
+    "bytesPerOperationWithFault": 7880,
+    "messagesPerTickInOutage": 0.64,
+    "messagesPerTickAtRest": 0.98,
   },
   mutants: {
     "no commit wait": 1,

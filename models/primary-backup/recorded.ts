@@ -22,7 +22,7 @@ export const recorded = {
     "messagesPerOperationWithFault": 12.8,
     "bytesPerOperation": 1190,
     "bytesPerOperationWithFault": 1170,
-    "messagesPerTickInOutage": 1.68,
+    "messagesPerTickInOutage": 0.47,
     "messagesPerTickAtRest": 0.9,
   },
   mutants: {

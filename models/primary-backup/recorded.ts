@@ -27,7 +27,7 @@ export const recorded = {
   },
   mutants: {
     "the last backup to answer is promoted": 10,
-    "the longest log is promoted, whatever its epoch": "fuzz",
+    "the longest log is promoted, whatever its epoch": "soak",
     "backups still follow a deposed primary": 10,
     "semi-synchronous replication silently falls back to asynchronous": 1,
     "a returning replica compares lengths instead of epochs": 71,

@@ -37,12 +37,15 @@ interface Decision {
   readonly record?: SessionRecord;
 }
 
+/** Lifetimes count on the wall clock. After it was set back, the server's time is ahead of it. */
+type Present = Sessions & { readonly wall: number };
+
 type AuthStep = Step<Sessions, Effect<Message, SessionRecord>>;
 
 /** @spec GatewaySessions!Login */
 export function login(
   settings: Settings,
-  state: Sessions,
+  state: Present,
   { user, password, kind }: Login,
 ): Decision {
   const account = settings.accounts.get(user);
@@ -50,7 +53,14 @@ export function login(
     return { result: refusal(401, 'the user or the password is wrong') };
   if (state.sessions.size + state.revoked.size >= settings.sessionsMax)
     return { result: refusal(503, 'too many sessions') };
-  const session = { user, kind, serial: 1, ends: state.time + settings.sessionTicks };
+  const lead = state.time - state.wall;
+  const session = {
+    user,
+    kind,
+    serial: 1,
+    ends: state.time + settings.sessionTicks,
+    ...(lead > 0 && { lead }),
+  };
   return grant(settings, state, [state.opened + 1, session]);
 }
 
@@ -58,12 +68,13 @@ export function login(
  * A refresh token works once. If it comes again, a thief has it or has its successor, so the whole session is revoked.
  * @spec GatewaySessions!Refresh
  */
-export function refresh(settings: Settings, state: Sessions, token: string): Decision {
+export function refresh(settings: Settings, state: Present, token: string): Decision {
   const handle = readHandle(settings, 'refresh', token);
   const session = handle && state.sessions.get(handle.session);
   if (handle === undefined || session === undefined) return { result: invalidToken };
   if (handle.serial !== session.serial)
     return { ...revoke(settings, state, token), result: refusal(401, 'the token was used before') };
+  if (state.wall >= endOnClock(session)) return { result: invalidToken };
   return grant(settings, state, [handle.session, { ...session, serial: session.serial + 1 }]);
 }
 
@@ -78,20 +89,24 @@ export function revoke(settings: Settings, state: Sessions, token: string): Deci
   return { result: { type: 'revoked' }, record: { type: 'revoked', time: state.time, id } };
 }
 
+const endOnClock = ({ ends, lead = 0 }: Session): number => ends - lead;
+
 function grant(
   settings: Settings,
-  { time, key }: Sessions,
+  { time, wall, key }: Present,
   [id, session]: readonly [number, Session],
 ): Decision {
   const { user, kind, serial, ends } = session;
-  const handle = { session: id, serial, expires: Math.min(time + settings.tokenTicks, ends) };
+  const expires = Math.min(wall + settings.tokenTicks, endOnClock(session));
+  const lead = Math.min(time + settings.tokenTicks, ends) - expires;
+  const handle = { session: id, serial, expires };
   const accessToken =
     kind === 'signed'
-      ? signJwt(settings, key, { ...handle, user, issuedAt: time })
+      ? signJwt(settings, key, { ...handle, user, issuedAt: wall, lead })
       : mintHandle(settings, 'opaque', handle);
   const refreshToken = mintHandle(settings, 'refresh', handle);
   return {
-    result: { type: 'tokens', accessToken, refreshToken, ticks: handle.expires - time },
+    result: { type: 'tokens', accessToken, refreshToken, ticks: expires - wall },
     record: { type: 'granted', time, id, session },
   };
 }
@@ -112,13 +127,13 @@ export function publishView(settings: Settings, state: Sessions): View {
 }
 
 /** The user of an opaque token that is valid now, or null. */
-export function introspect(settings: Settings, state: Sessions, token: string): string | null {
+export function introspect(settings: Settings, state: Present, token: string): string | null {
   const handle = readHandle(settings, 'opaque', token);
-  if (handle === undefined || state.time >= handle.expires) return null;
+  if (handle === undefined || state.wall >= handle.expires) return null;
   return state.sessions.get(handle.session)?.user ?? null;
 }
 
-function decide(settings: Settings, state: Sessions, operation: AuthOperation): Decision {
+function decide(settings: Settings, state: Present, operation: AuthOperation): Decision {
   if (operation.type === 'login') return login(settings, state, operation);
   if (operation.type === 'refresh') return refresh(settings, state, operation.token);
   if (operation.type === 'revoke') return revoke(settings, state, operation.token);
@@ -133,7 +148,7 @@ export function authProgram(
   return {
     start: (_self, records) => ({ state: recoverSessions(settings, records), effects: [] }),
     receive(state, message, now: Time) {
-      const present = advanced(settings, state, now.wall);
+      const present = { ...advanced(settings, state, now.wall), wall: now.wall };
       const back = { source: message.dest, dest: message.source };
       if (message.type === 'FetchView') {
         const view = publishView(settings, present);

@@ -18,7 +18,7 @@ export const invalidToken: Refusal = refusal(401, 'the token is not valid');
 
 /**
  * Without a recent view nothing is accepted (fail closed). A key that is newer than the view may have been rotated in.
- * A view omits what had expired at its own time, so that time counts if the gateway's clock is behind it.
+ * A view omits what had expired in the server's time, so a token must be unexpired in that time too.
  */
 export function verifyToken(
   settings: Settings,
@@ -32,7 +32,8 @@ export function verifyToken(
   const known = view.keys.find(({ key }) => key === jwt.key);
   const claims = known && verifyJwt(settings, jwt, known.publicKey);
   if (claims === undefined) return invalidToken;
-  if (Math.max(wall, view.at) >= claims.expires) return refusal(401, 'the token has expired');
+  if (wall >= claims.expires || view.at >= claims.expires + claims.lead)
+    return refusal(401, 'the token has expired');
   if (view.revoked.has(claims.session)) return refusal(401, 'the session is revoked');
   return { user: claims.user };
 }

@@ -12,12 +12,14 @@ export interface Claims {
   readonly serial: number;
   readonly issuedAt: number;
   readonly expires: number;
+  /** How much later it expires in the server's time, which stays ahead of a clock that was set back. */
+  readonly lead: number;
 }
 
 /** The claims on the wire, with times in seconds. */
 export type Payload = Readonly<
   Record<'iss' | 'aud' | 'sub' | 'client_id' | 'sid' | 'jti', string> &
-    Record<'iat' | 'exp', number>
+    Record<'iat' | 'exp', number> & { lead?: number }
 >;
 
 /** A token that is split up, but not yet verified. */
@@ -60,6 +62,7 @@ export function signJwt(settings: Settings, key: number, claims: Claims): string
     jti: `${claims.session}.${claims.serial}`,
     iat: claims.issuedAt / settings.secondTicks,
     exp: claims.expires / settings.secondTicks,
+    ...(claims.lead > 0 && { lead: claims.lead / settings.secondTicks }),
   };
   const signed = `${encodePart({ alg: 'EdDSA', typ: 'at+jwt', kid: `${key}` })}.${encodePart(payload)}`;
   return `${signed}.${settings.cryptography.sign(seedOf(settings, key), signed)}`;
@@ -78,10 +81,15 @@ export function verifyJwt(
   { cryptography, secondTicks }: Settings,
   { alg, payload, signed, signature }: Jwt,
   publicKey: string,
-): Pick<Claims, 'user' | 'session' | 'expires'> | undefined {
+): Pick<Claims, 'user' | 'session' | 'expires' | 'lead'> | undefined {
   const isGenuine = alg === 'EdDSA' && cryptography.verify(publicKey, signed, signature);
   if (!isGenuine) return undefined;
-  const { iss, aud, sub, sid, exp } = decodePart(payload) as Payload;
+  const { iss, aud, sub, sid, exp, lead = 0 } = decodePart(payload) as Payload;
   if (iss !== issuer || aud !== audience) return undefined;
-  return { user: sub, session: Number(sid), expires: Math.round(exp * secondTicks) };
+  return {
+    user: sub,
+    session: Number(sid),
+    expires: Math.round(exp * secondTicks),
+    lead: Math.round(lead * secondTicks),
+  };
 }

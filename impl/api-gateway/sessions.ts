@@ -9,7 +9,10 @@ export interface Session {
   readonly kind: TokenKind;
   /** The number of the latest grant. Only its refresh token may be used. */
   readonly serial: number;
+  /** In the server's time. */
   readonly ends: number;
+  /** How far that time was ahead of the wall clock at the login, if at all. */
+  readonly lead?: number;
 }
 
 export interface Sessions {

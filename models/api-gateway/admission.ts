@@ -169,13 +169,13 @@ export function admission(settings: Settings, skew: number): TimedProperty {
         ledger.skew = Math.max(ledger.skew, Math.abs(event.offset));
       }
       for (const { call } of sent(step, 'View')) if (!sentAt.has(call)) sentAt.set(call, at);
+      const wall = Math.max(0, Math.floor(at) + (offsets.get(node) ?? 0));
       const run = runs.get(node);
-      if (run === undefined) return ledger.follow(step);
+      if (run === undefined) return ledger.follow(step, wall);
       if (event.type === 'restart') runs.set(node, newRun());
       if (step.before === undefined || step.after === undefined) return undefined;
       const view = received(step, 'View');
       if (view !== undefined) run.viewDelay = Math.ceil(at - (sentAt.get(view.call) ?? 0));
-      const wall = Math.max(0, Math.floor(at) + (offsets.get(node) ?? 0));
       return judgeStep({ settings, ledger, run, step, wall });
     };
   });

@@ -7,11 +7,13 @@ import { grantOf, partsOf } from './symbolic.ts';
 
 const { sent, received } = messageReaders<Message>();
 
-/** Times are true times. */
 interface Family {
   readonly user: string;
+  /** On the server's clock. */
   readonly ends: number;
   serial: number;
+  /** True times. */
+  readonly openedAt: number;
   revokedAt?: number;
 }
 
@@ -34,15 +36,16 @@ export class Ledger {
     this.skew = skew;
   }
 
-  /** Records a step, and judges its response if it is the authorization server's. */
-  follow(step: TimedStep): true | string | undefined {
+  /** Records a step, and judges its response if it is the authorization server's. `wall` is the node's clock. */
+  follow(step: TimedStep, wall: number): true | string | undefined {
     const operation = received(step, 'Auth')?.operation;
     if (operation === undefined) return undefined;
     const now = Math.floor(step.at);
-    const allowed = this.#allowed(operation, now);
+    const allowed = this.#allowed(operation, now, wall);
     const result = sent(step, 'Response')[0]?.result;
     const isDurable = step.effects.some(({ kind }) => kind === 'persist');
-    const family = isDurable || result ? this.#apply(operation, now, isDurable) : undefined;
+    const family =
+      isDurable || result ? this.#apply(operation, { now, wall }, isDurable) : undefined;
     if (result === undefined) return step.after === undefined ? undefined : 'there is no response';
     if (!allowed.includes(statusOf(result)))
       return `${operation.type} got ${statusOf(result)}, not ${allowed.join(' or ')}`;
@@ -62,7 +65,10 @@ export class Ledger {
     this.byAccessToken.set(result.accessToken, grant);
     this.#byRefreshToken.set(result.refreshToken, grant);
     const issuedAt = grant.expires - result.ticks;
-    if (Math.abs(issuedAt - now) > this.skew) return 'the stated lifetime is wrong';
+    if (issuedAt !== wall)
+      return `the lifetime counts from ${issuedAt}, but the clock shows ${wall}`;
+    if (grant.expires > Math.min(wall + this.#settings.tokenTicks, family.ends))
+      return 'the token expires late';
     if (grant.kind === 'opaque') return true;
     const { iat, jti } = partsOf(result.accessToken).payload;
     if (this.#identifiers.has(jti)) return 'two tokens have the same jti';
@@ -70,15 +76,16 @@ export class Ledger {
     return Math.round(iat * this.#settings.secondTicks) === issuedAt || 'iat is wrong';
   }
 
-  #allowed(operation: AuthOperation, now: number): readonly string[] {
-    const { accounts, tokenTicks, sessionsMax } = this.#settings;
+  #allowed(operation: AuthOperation, now: number, wall: number): readonly string[] {
+    const { accounts, tokenTicks, sessionTicks, sessionsMax } = this.#settings;
     const slack = 2 * this.skew;
     if (operation.type === 'keys') return ['keys'];
     if (operation.type === 'login') {
       if (accounts.get(operation.user)?.password !== operation.password) return ['401'];
       const held = this.#families.filter(
-        ({ ends, revokedAt }) =>
-          now - slack < (revokedAt === undefined ? ends : revokedAt + tokenTicks),
+        ({ openedAt, revokedAt }) =>
+          now - slack <
+          (revokedAt === undefined ? openedAt + sessionTicks : revokedAt + tokenTicks),
       );
       return held.length >= sessionsMax ? ['tokens', '503'] : ['tokens'];
     }
@@ -86,17 +93,22 @@ export class Ledger {
     if (grant === undefined) return ['401'];
     if (operation.type === 'revoke') return ['revoked'];
     const { serial, ends, revokedAt } = grant.family;
-    if (revokedAt !== undefined || grant.serial !== serial || now - slack >= ends) return ['401'];
-    return now + slack < ends ? ['tokens'] : ['tokens', '401'];
+    if (revokedAt !== undefined || grant.serial !== serial || wall >= ends) return ['401'];
+    return now + this.skew < ends ? ['tokens'] : ['tokens', '401'];
   }
 
   /** Returns the family that has got a new grant. */
-  #apply(operation: AuthOperation, now: number, isDurable: boolean): Family | undefined {
+  #apply(
+    operation: AuthOperation,
+    { now, wall }: Record<'now' | 'wall', number>,
+    isDurable: boolean,
+  ): Family | undefined {
     if (operation.type === 'login' && isDurable) {
       this.#families.push({
         user: operation.user,
         serial: 1,
-        ends: now + this.#settings.sessionTicks,
+        openedAt: now,
+        ends: wall + this.#settings.sessionTicks,
       });
       return this.#families.at(-1);
     }
@@ -109,7 +121,7 @@ export class Ledger {
       return family;
     }
     // A reuse goes unnoticed while the server's clock is past the end of the session.
-    if (operation.type === 'revoke' || isDurable || now + 2 * this.skew < family.ends)
+    if (operation.type === 'revoke' || isDurable || now + this.skew < family.ends)
       family.revokedAt ??= now;
     return undefined;
   }

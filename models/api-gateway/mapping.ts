@@ -53,7 +53,7 @@ const timesOf = (table: ReadonlyMap<number, number>) =>
 
 const serverOf = cached(({ sessions, revoked, retired, ...counters }: Sessions) => ({
   ...counters,
-  sessions: new Set([...sessions].map(([id, { user: _, ...rest }]) => ({ id, ...rest }))),
+  sessions: new Set([...sessions].map(([id, { user: _, ...rest }]) => ({ id, lead: 0, ...rest }))),
   revoked: timesOf(revoked),
   retired: timesOf(retired),
 }));
@@ -105,7 +105,8 @@ export const mapping = spec.mapping({
     const now = realTime(world);
     const records = world.nodes.get('auth')?.records as readonly SessionRecord[];
     const server = stateOf<Sessions>(world, 'auth') ?? recoverSessions(settings, records);
-    const present = advanced(settings, server, timeOf(world, 'auth').wall);
+    const { wall } = timeOf(world, 'auth');
+    const present = { ...advanced(settings, server, wall), wall };
     const active = tokens.filter((one) => introspect(settings, present, one.accessToken) !== null);
     const knownTo = (gateway: string) => {
       const view = stateOf<Gateway>(world, gateway)?.view;

@@ -46,6 +46,10 @@ export const model = defineModel({
       change: 'a view ages on the monotonic clock, and always decides the call that fetched it',
       specification: 'changed',
     },
+    {
+      change: 'lifetimes count on the wall clock, also after it was set back',
+      specification: 'changed',
+    },
   ],
   recorded,
   configs: [

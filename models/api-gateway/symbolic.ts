@@ -31,9 +31,16 @@ export const grantOf = cached(({ accessToken, refreshToken }: Tokens) => {
   const [, session = 0, serial = 0] = refreshToken.split('.').map(Number);
   const [use, , , expires] = accessToken.split('.');
   if (use === 'opaque')
-    return { session, serial, kind: 'opaque', key: 0, expires: Number(expires) };
+    return { session, serial, kind: 'opaque', key: 0, expires: Number(expires), lead: 0 };
   const { key, payload } = partsOf(accessToken);
-  return { session, serial, kind: 'signed', key, expires: Math.round(payload.exp * secondTicks) };
+  return {
+    session,
+    serial,
+    kind: 'signed',
+    key,
+    expires: Math.round(payload.exp * secondTicks),
+    lead: Math.round((payload.lead ?? 0) * secondTicks),
+  };
 });
 
 /** Tokens that resemble a genuine JWT. The last three have the server's signature, but are not meant for this API. */

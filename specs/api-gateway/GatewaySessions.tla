@@ -40,7 +40,8 @@ Max(a, b) == IF a > b THEN a ELSE b
 Min(a, b) == IF a < b THEN a ELSE b
 Clock(n) == Max(0, now + skew[n])
 
-\* The server's time never goes back behind its last record.
+\* The server's time never goes back behind its last record, so it may lead
+\* the clock.  Lifetimes count on the clock, and end `lead' later in Time.
 Time == Max(server.time, Clock(Auth))
 
 \* An entry is needed until the last token from before it has expired.
@@ -66,7 +67,7 @@ Signature == {"genuine", "none", "HS256", "own key"}
 Verifies(signature) == signature = "genuine"
 
 IsFresh(g) == view[g] # None /\ now < view[g].until
-IsUnexpired(g, t) == Max(Clock(g), view[g].at) < t.expires
+IsUnexpired(g, t) == Clock(g) < t.expires /\ view[g].at < t.expires + t.lead
 
 GatewayAccepts(g, t) ==
     /\ t.kind = "signed"
@@ -76,7 +77,9 @@ GatewayAccepts(g, t) ==
     /\ t.session \notin view[g].revoked
 
 IsOpen(t) == \E s \in server.sessions : s.id = t.session
-Introspects(t) == t.kind = "opaque" /\ Time < t.expires /\ IsOpen(t)
+Introspects(t) ==
+    /\ t.kind = "opaque" /\ Clock(Auth) < t.expires
+    /\ \E s \in Present.sessions : s.id = t.session
 
 Accepted ==
     [n \in Node |->
@@ -109,12 +112,16 @@ Commit(next, grants) ==
     /\ UNCHANGED <<now, skew, views, view>>
     /\ accepted' = Accepted'
 
+Expiry(s) == Min(Clock(Auth) + Ttl, s.ends - s.lead)
+
 Grant(s) ==
     Commit([Present EXCEPT !.opened = Max(@, s.id),
                            !.sessions = {x \in @ : x.id # s.id} \cup {s}],
            {[session |-> s.id, serial |-> s.serial, kind |-> s.kind,
              key |-> IF s.kind = "signed" THEN server.key ELSE 0,
-             expires |-> Min(Time + Ttl, s.ends)]})
+             expires |-> Expiry(s),
+             lead |-> IF s.kind = "opaque" THEN 0
+                      ELSE Min(Time + Ttl, s.ends) - Expiry(s)]})
 
 End(s) ==
     Commit([Present EXCEPT !.sessions = @ \ {s},
@@ -125,7 +132,7 @@ Login(kind) ==
     /\ server.opened < MaxSession
     /\ Cardinality(Present.sessions) + Cardinality(Present.revoked) < Capacity
     /\ Grant([id |-> server.opened + 1, kind |-> kind, serial |-> 1,
-              ends |-> Time + Life])
+              ends |-> Time + Life, lead |-> Time - Clock(Auth)])
 
 IsReused(s, t) == t.serial # s.serial
 
@@ -133,7 +140,8 @@ Refresh(t) ==
     \E s \in Present.sessions :
         /\ s.id = t.session
         /\ IF IsReused(s, t) THEN End(s)
-           ELSE s.serial < MaxSerial /\ Grant([s EXCEPT !.serial = @ + 1])
+           ELSE /\ s.serial < MaxSerial /\ Clock(Auth) < s.ends - s.lead
+                /\ Grant([s EXCEPT !.serial = @ + 1])
 
 Revoke(t) ==
     /\ t \in issued
@@ -226,7 +234,8 @@ RevokedWithinInv ==
 \* A key is published for as long as a token that it signed is unexpired.
 KeyOverlapInv ==
     \A t \in issued :
-        t.kind = "signed" /\ Time < t.expires => t.key \in CurrentView.keys
+        t.kind = "signed" /\ Time < t.expires + t.lead
+            => t.key \in CurrentView.keys
 
 \* The second use of a refresh token ends the session.
 RefreshReuseKillsFamilyProp ==

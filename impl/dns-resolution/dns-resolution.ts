@@ -24,6 +24,7 @@ export function dnsResolution(options: Options): Protocol<DnsProgram> {
     name: 'dns-resolution',
     nodes: [resolver, ...servers, ...stubs],
     clients: [...stubs, ...primaries],
+    readsClock: true,
     program(node) {
       if (node === resolver) return ofResolver;
       if (primaries.includes(node)) return ofPrimary;

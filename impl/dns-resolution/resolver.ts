@@ -9,7 +9,7 @@ import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { persist, send, setTimer } from '../lib/effects.ts';
 import { sha256 } from '../lib/hash/sha256.ts';
 import { forEachItem } from '../lib/steps.ts';
-import type { NodeId, Program, Step } from '../protocol.ts';
+import type { NodeId, Program, Step, Time } from '../protocol.ts';
 import {
   type Cache,
   cachedAnswer,
@@ -76,7 +76,7 @@ export interface Resolver {
   /** The number of earlier starts, and of queries since the last one. */
   readonly starts: number;
   readonly asked: number;
-  /** In seconds. The clock stops while the cache is empty and no lookup is open. */
+  /** The monotonic clock at the last step, in whole seconds. */
   readonly now: number;
   readonly cache: Cache;
   readonly lookups: ReadonlyMap<string, Lookup>;
@@ -213,6 +213,8 @@ function receive(state: Resolver, response: MessageOf<'Answer'>): ResolverStep |
   if (response.id !== id) return undefined;
   if (response.port !== port) return undefined;
   if (response.source !== address) return undefined;
+  // After a pause, records of any age may arrive before the timer fires.
+  if (response.records.length > 0 && hasTimedOut(state, lookup)) return undefined;
   const entries = entriesOf(response, lookup.zone, askedAt);
   const { capacity } = state.setting;
   const cache = [...entries].reduce((all, entry) => store(all, entry, capacity), state.cache);
@@ -261,16 +263,23 @@ function resume(state: Resolver, lookup: Lookup, address: NodeId | undefined): R
   return address === undefined ? failOver(state, lookup) : sendQuery(state, lookup, address);
 }
 
-/** @spec DnsResolution!Tick */
-function tick(state: Resolver): ResolverStep {
-  const { staleMax, timeout } = state.setting;
-  const now = state.now + 1;
-  const cache = purge(state.cache, now - staleMax);
-  const first: ResolverStep = { state: { ...state, now, cache }, effects: [] };
+/** Every step begins by reading the clock, so a pause of the process counts against a TTL.
+ *  @spec DnsResolution!Tick */
+function tick(state: Resolver, { monotonic }: Time): Resolver {
+  const { staleMax, secondTicks } = state.setting;
+  const now = Math.floor(monotonic / secondTicks);
+  return now <= state.now ? state : { ...state, now, cache: purge(state.cache, now - staleMax) };
+}
+
+const hasTimedOut = ({ now, setting }: Resolver, { query }: Lookup): boolean =>
+  query !== undefined && now - query.askedAt >= setting.timeout;
+
+function timeOutQueries(state: Resolver): ResolverStep {
+  const first: ResolverStep = { state, effects: [] };
   return forEachItem(first, state.lookups.keys(), (next, key) => {
     // An earlier timeout in this tick may have changed the lookup.
     const lookup = next.lookups.get(key);
-    if (lookup?.query === undefined || now - lookup.query.askedAt < timeout) return undefined;
+    if (lookup === undefined || !hasTimedOut(next, lookup)) return undefined;
     return lookup.untried.length > 0 ? failOver(next, lookup) : retry(next, lookup);
   });
 }
@@ -286,19 +295,25 @@ const mayQuery = ({ asked, setting }: Resolver): boolean => asked < setting.ques
 
 const isBusy = ({ cache, lookups }: Resolver): boolean => cache.entries.size + lookups.size > 0;
 
-/** Starts the clock's timer if it is needed and not running. */
-function withClock(isRunning: boolean, step: ResolverStep | undefined): ResolverStep | undefined {
+/** Sets the timer for the next whole second, if it is needed and not running. */
+function withClock(
+  isRunning: boolean,
+  step: ResolverStep | undefined,
+  { monotonic }: Time,
+): ResolverStep | undefined {
   if (step === undefined || isRunning || !isBusy(step.state)) return step;
-  const ticks = step.state.setting.secondTicks;
+  const { secondTicks } = step.state.setting;
+  const ticks = secondTicks - (monotonic % secondTicks);
   return { ...step, effects: [...step.effects, setTimer('clock', ticks)] };
 }
 
-function dispatch(state: Resolver, message: Message): ResolverStep | undefined {
-  if (message.type === 'Answer') return withClock(isBusy(state), receive(state, message));
+function dispatch(before: Resolver, message: Message, now: Time): ResolverStep | undefined {
+  const state = tick(before, now);
+  if (message.type === 'Answer') return withClock(isBusy(before), receive(state, message), now);
   if (message.type !== 'Resolve') return undefined;
   const { source: stub, number } = message;
   const question = questionFor(message.name, message);
-  return withClock(isBusy(state), resolve(state, { stub, number, question, aliases: [] }));
+  return withClock(isBusy(before), resolve(state, { stub, number, question, aliases: [] }), now);
 }
 
 export type ResolverProgram = Program<Resolver, Message, 'started', never, never, DnsEffect>;
@@ -311,6 +326,6 @@ export function resolverProgram(setting: Setting): ResolverProgram {
       effects: [persist('started')],
     }),
     receive: dispatch,
-    timeout: (state) => withClock(false, tick(state)),
+    timeout: (state, _timer, now: Time) => withClock(false, timeOutQueries(tick(state, now)), now),
   };
 }

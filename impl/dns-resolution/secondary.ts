@@ -5,7 +5,7 @@
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
 import { send, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
-import type { Program, Step } from '../protocol.ts';
+import type { Program, Step, Time } from '../protocol.ts';
 import type { DnsEffect, Message, MessageOf } from './message.ts';
 import { primaryOf, type Setting } from './options.ts';
 import { type Authoritative, answer, emptyZone, withOwner, type ZoneData } from './zone.ts';
@@ -16,6 +16,9 @@ export interface Secondary extends Authoritative {
   /** The number of the last request. It is never reused, so that a delayed response cannot renew the copy. */
   readonly number: number;
   readonly isWaiting: boolean;
+  /** When the last request was sent and the copy was loaded, on the monotonic clock. After a pause, messages may precede overdue timers. */
+  readonly askedAt: number;
+  readonly loadedAt: number;
   /** The requests since the start. */
   readonly refreshes: number;
 }
@@ -23,13 +26,13 @@ export interface Secondary extends Authoritative {
 type SecondaryStep = Step<Secondary, DnsEffect>;
 
 /** @spec ZoneTransfer!Refresh */
-export function refresh(state: Secondary): SecondaryStep | undefined {
+export function refresh(state: Secondary, now: number): SecondaryStep | undefined {
   const { setting, self: source, staged, refreshes } = state;
   if (refreshes >= setting.refreshesMax) return undefined;
   const number = state.number + 1;
   const dest = primaryOf(setting, source);
   return {
-    state: { ...state, number, isWaiting: true, refreshes: refreshes + 1 },
+    state: { ...state, number, isWaiting: true, askedAt: now, refreshes: refreshes + 1 },
     effects: [
       ...takeBlock(number, setting.numbersAtOnce),
       send({ type: 'Refresh', source, dest, number, serial: staged.serial }),
@@ -46,14 +49,19 @@ function abandon(state: Secondary): SecondaryStep | undefined {
 }
 
 /** @spec ZoneTransfer!Load */
-export function load(state: Secondary, batch: MessageOf<'Transfer'>): SecondaryStep | undefined {
+export function load(
+  state: Secondary,
+  batch: MessageOf<'Transfer'>,
+  now: number,
+): SecondaryStep | undefined {
   if (!state.isWaiting || batch.number !== state.number) return undefined;
+  const { setting } = state;
+  if (now - state.askedAt > setting.retry * setting.secondTicks) return undefined;
   const staged = batch.names.reduce(withOwner, { ...state.staged, serial: batch.serial });
   const next = { ...state, staged, isWaiting: false };
-  if (!batch.isLast) return refresh(next);
-  const { setting } = state;
+  if (!batch.isLast) return refresh(next, now);
   return {
-    state: { ...next, served: staged },
+    state: { ...next, served: staged, loadedAt: now },
     effects: [
       setTimer('refresh', setting.refresh * setting.secondTicks),
       setTimer('expire', setting.expire * setting.secondTicks),
@@ -67,8 +75,12 @@ export function expire(state: Secondary): SecondaryStep {
 }
 
 /** A transfer in progress is not restarted, or frequent changes would keep it from ever completing. */
-function notified(state: Secondary, { serial }: MessageOf<'Notify'>): SecondaryStep | undefined {
-  return state.isWaiting || serial <= state.staged.serial ? undefined : refresh(state);
+function notified(
+  state: Secondary,
+  { serial }: MessageOf<'Notify'>,
+  now: number,
+): SecondaryStep | undefined {
+  return state.isWaiting || serial <= state.staged.serial ? undefined : refresh(state, now);
 }
 
 export type SecondaryProgram = Program<Secondary, Message, BlockTaken, never, never, DnsEffect>;
@@ -78,15 +90,17 @@ export function secondaryProgram(setting: Setting): SecondaryProgram {
     start(self, records) {
       const number = lastNumber(records, setting.numbersAtOnce);
       const empty = { served: undefined, staged: emptyZone, isWaiting: false, refreshes: 0 };
-      const state: Secondary = { setting, self, number, ...empty };
-      return andThen({ state, effects: [] }, refresh);
+      const state: Secondary = { setting, self, number, askedAt: 0, loadedAt: 0, ...empty };
+      return andThen({ state, effects: [] }, (first) => refresh(first, 0));
     },
-    receive(state, message) {
-      if (message.type === 'Transfer') return load(state, message);
-      if (message.type === 'Notify') return notified(state, message);
-      return message.type === 'Question' ? answer(state, message) : undefined;
+    receive(state, message, { monotonic: now }: Time) {
+      if (message.type === 'Transfer') return load(state, message, now);
+      if (message.type === 'Notify') return notified(state, message, now);
+      if (message.type !== 'Question') return undefined;
+      const hasExpired = now - state.loadedAt > setting.expire * setting.secondTicks;
+      return answer(hasExpired ? expire(state).state : state, message);
     },
-    timeout: (state, timer) =>
-      timer === 'expire' ? expire(state) : (refresh(state) ?? abandon(state)),
+    timeout: (state, timer, now: Time) =>
+      timer === 'expire' ? expire(state) : (refresh(state, now.monotonic) ?? abandon(state)),
   };
 }

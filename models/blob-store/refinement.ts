@@ -17,7 +17,7 @@ import type { Message } from '../../impl/blob-store/message.ts';
 import { type Change, nextId } from '../../impl/blob-store/stream-manager.ts';
 import { protocolOf } from '../../impl/lib/define-protocol.ts';
 import type { Store } from '../../impl/raft/state-machine.ts';
-import { withStoppedClocks } from '../lib/raft-group.ts';
+import { withStoppedClocks } from '../lib/clocks.ts';
 import { clients, fixed, storeFor } from './cluster.ts';
 import { indexedKeys, indexMapping } from './index-mapping.ts';
 import { extentsIn, newestStore } from './metadata.ts';

@@ -21,6 +21,7 @@ import type {
   RecordType,
 } from '../../impl/dns-resolution/message.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
+import { elapsedIn } from '../lib/clocks.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { resolverOf } from './setup.ts';
 
@@ -84,6 +85,7 @@ function wrongWith(record: DnsRecord, context: Context): string | undefined {
   const couldTake = (seconds: number): boolean => {
     // The resolver counts whole seconds.
     const ticks = (seconds + 1) * secondTicks * clocks.slowness + 1;
+    if (elapsedIn(since) >= ticks) return true;
     return couldBeSteady(since, clocks, [{ from: 0, to: since.length - 1, ticks, least: true }]);
   };
   if (couldTake(fullTtl + staleMax)) return 'no limit allows an answer that old';

@@ -11,7 +11,7 @@ import type { Entry } from '../../impl/dns-resolution/cache.ts';
 import type { Message } from '../../impl/dns-resolution/message.ts';
 import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import { fixed, resolverOf } from './setup.ts';
+import { fixed, resolverOf, ticksIn } from './setup.ts';
 
 const spec = defineSignature({
   module: 'CnameChain',
@@ -61,8 +61,7 @@ function stubActions(context: MappingContext, stub: NodeId): Actions {
 
 function steps(context: MappingContext): Actions {
   if (context.node !== fixed.resolver || resolverOf(context.after) === undefined) return [];
-  const tick: Actions = context.event.type === 'timer' ? [['Tick']] : [];
-  return [...tick, ...fixed.stubs.flatMap((stub) => stubActions(context, stub))];
+  return [...ticksIn(context), ...fixed.stubs.flatMap((stub) => stubActions(context, stub))];
 }
 
 export const chainMapping = spec.mapping({

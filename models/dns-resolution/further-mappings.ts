@@ -169,6 +169,7 @@ export const transferMapping = defineSignature({
     deliver(context) {
       if (context.node === 'ns') return ['Transfer'];
       if (stateOf(context.after, 'ns2') === undefined) return stutter;
+      if (received(context, 'Question')) return ['Expire'];
       // At `refreshesMax` a batch that needs a further request is discarded, as it is by a retry.
       const isIgnored = stateOf(context.before, 'ns2') === stateOf(context.after, 'ns2');
       return [received(context, 'Transfer') && !isIgnored ? 'Load' : 'Refresh'];

@@ -22,7 +22,7 @@ import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { victim, victimsZone } from './attacker.ts';
-import { resolverOf } from './setup.ts';
+import { resolverOf, ticksIn } from './setup.ts';
 
 const spec = defineSignature({
   module: 'DnsResolution',
@@ -67,7 +67,10 @@ export const mapping = spec.mapping({
       left: secondsLeft(resolver, entry),
       asked: queries.map(({ dest }) => dest.replace(/^ns\d*$/, 'zone').replace(/\d+$/, '')),
       open: query === undefined ? 0 : numberOf(queries, query),
-      waited: resolver === undefined || query === undefined ? 0 : resolver.now - query.askedAt,
+      waited:
+        resolver === undefined || query === undefined
+          ? 0
+          : Math.min(resolver.now - query.askedAt, resolver.setting.timeout + 1),
       answers: new Set(responses.map((response) => answerOf(world, response))),
     };
   },
@@ -87,17 +90,23 @@ export const mapping = spec.mapping({
 });
 
 function received(context: MappingContext, message: Message): Mapped {
-  const { node, before, after } = context;
+  const { node, after } = context;
   if (node.startsWith('ns')) {
     const [response] = sent(context, 'Answer').filter(isWatched);
     if (response === undefined || response.records.length === 0) return stutter;
     const { question, version } = answerOf(after, response);
     return node === 'ns' ? ['Answer', question] : ['AnswerFromCopy', question, version];
   }
-  if (node !== 'resolver') return stutter;
-  if (message.type === 'Resolve')
-    return hasAsked(context) ? ['Ask'] : isWatched(message) ? ['Serve'] : stutter;
-  if (message.type !== 'Answer') return stutter;
+  return node === 'resolver' ? [...ticksIn(context), ...resolved(context, message)] : stutter;
+}
+
+function resolved(context: MappingContext, message: Message): readonly Action[] {
+  const { before, after } = context;
+  if (message.type === 'Resolve') {
+    if (hasAsked(context)) return [['Ask']];
+    return isWatched(message) && sent(context, 'Resolved').length > 0 ? [['Serve']] : [];
+  }
+  if (message.type !== 'Answer') return [];
   const isOpen = lookupIn(before) !== undefined;
   if (hasAsked(context)) {
     // A CNAME may have led to the name.
@@ -115,10 +124,11 @@ function received(context: MappingContext, message: Message): Mapped {
 /** If a crash cut the step short, only a query that was sent counts. */
 function ticked(context: MappingContext): Mapped {
   const lookup = lookupIn(context.before);
-  if (hasAsked(context)) return [['Tick'], [lookup?.untried.length ? 'FailOver' : 'Ask']];
+  if (hasAsked(context))
+    return [...ticksIn(context), [lookup?.untried.length ? 'FailOver' : 'Ask']];
   if (resolverOf(context.after) === undefined) return stutter;
   const isOver = lookup !== undefined && lookupIn(context.after) === undefined;
-  return isOver ? [['Tick'], ['GiveUp']] : ['Tick'];
+  return isOver ? [...ticksIn(context), ['GiveUp']] : ticksIn(context);
 }
 
 function learned({ before, after }: MappingContext): readonly Action[] {

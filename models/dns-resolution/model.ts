@@ -40,7 +40,10 @@ export const model = defineModel({
     'RFC 5452, section 9',
     'RFC 8767, section 5',
   ],
-  revisions: [{ change: 'a name without records gets NODATA if names below it exist' }],
+  revisions: [
+    { change: 'a name without records gets NODATA if names below it exist' },
+    { change: 'resolvers and secondaries read the clock' },
+  ],
   recorded,
   configs: [
     'MCDnsAges.cfg',
@@ -88,8 +91,8 @@ export const model = defineModel({
     options: { network: 'copies' },
     workload: anything(12, 'ns.bank'),
     isRare: (timer) => timer === 'expire' || timer === 'refresh',
-    faults: usualFaults,
-    clock: { share: 0.35 },
+    faults: [...usualFaults, 'pause'],
+    clock: { share: 0.35, pause: 100 },
     settings,
     survives: [['ns'], ['root']],
     crashesMax: 6,

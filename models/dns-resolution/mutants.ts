@@ -75,7 +75,12 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 1995, section 4',
     harm: 'A secondary answers NXDOMAIN for names that it has not received yet.',
     code: [
-      patch(file('secondary'), 'load', 'refresh(next)', 'refresh({ ...next, served: staged })'),
+      patch(
+        file('secondary'),
+        'load',
+        'refresh(next,',
+        'refresh({ ...next, served: staged, loadedAt: now },',
+      ),
     ],
     spec: brokenSpec('MCZoneTransferBrokenPartial.cfg', 'SnapshotInv'),
   },

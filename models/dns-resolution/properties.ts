@@ -62,17 +62,11 @@ export const invariants = [
   nodeInvariant<Resolver>('a record with a TTL of 0 is not cached', isResolver, ({ cache }) =>
     [...cache.entries.values()].every(({ record }) => record.ttl > 0),
   ),
-  nodeInvariant<Resolver>(
-    'every lookup waits for a query that will time out',
-    isResolver,
-    (state) =>
-      all(state).every((lookup) => {
-        const query = chainOf(state, lookup).at(-1)?.query;
-        const { timeout, triesMax } = state.setting;
-        return (
-          query !== undefined && state.now - query.askedAt < timeout && lookup.tries <= triesMax
-        );
-      }),
+  nodeInvariant<Resolver>('every lookup waits for a query, within its tries', isResolver, (state) =>
+    all(state).every((lookup) => {
+      const query = chainOf(state, lookup).at(-1)?.query;
+      return query !== undefined && lookup.tries <= state.setting.triesMax;
+    }),
   ),
   nodeInvariant<Resolver>('a query goes to a server of a zone of its name', isResolver, (state) =>
     all(state).every(({ question: { name }, zone, server, query }) => {
@@ -148,7 +142,7 @@ export const stepProperties = [
       const { before, after } = step;
       const key = keyOfQuestion(received(step, 'Resolve') ?? { name: '' });
       const entry = before.cache.entries.get(key);
-      const isFresh = entry !== undefined && entry.until > before.now;
+      const isFresh = entry !== undefined && entry.until > after.now;
       if (isFresh)
         return entry.record.content.type === 'alias' || sent(step, 'Resolved').length === 1;
       return (
@@ -162,10 +156,11 @@ export const stepProperties = [
     atResolver,
     (step) => {
       const { cache, setting, now } = step.after;
-      return [...step.before.cache.entries].every(([key, { until }]) => {
+      return [...step.before.cache.entries].every(([key, { until, position }]) => {
         const isTooStale = now >= until + setting.staleMax;
-        if (key === supersededIn(step) || (isTooStale && now > step.before.now))
-          return !cache.entries.has(key);
+        if (key === supersededIn(step)) return !cache.entries.has(key);
+        if (isTooStale && now > step.before.now)
+          return cache.entries.get(key)?.position !== position;
         return cache.entries.has(key) || isTooStale || cache.entries.size === setting.capacity;
       });
     },

@@ -1,7 +1,14 @@
 /** The settings that random histories draw, and the scopes of refinement. */
-import { callsOf, defineSettings, type RefineScopeDefinition, similarNames } from 'lockstep/model';
+import {
+  callsOf,
+  defineSettings,
+  type Protocol,
+  type RefineScopeDefinition,
+  similarNames,
+} from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
+import { mapPrograms, withStoppedClocks } from '../lib/clocks.ts';
 import { cycleOf, fanOut, withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { transferMapping } from './further-mappings.ts';
@@ -107,10 +114,21 @@ const small: Setting = {
 
 const retrying: Setting = { ...small, triesMax: Number.POSITIVE_INFINITY, questionsMax: 3 };
 
+/** Only the resolver's timer passes time. The clock of a stub that retries would make the worlds infinite. */
+function finite(setting: Setting): Protocol {
+  const after = (seconds = 0) => ({ monotonic: (seconds + 1) * setting.secondTicks, wall: 0 });
+  return withStoppedClocks(
+    mapPrograms(dnsResolution(setting), (program) => ({
+      ...program,
+      timeout: (state, timer) => program.timeout?.(state, timer, after(state.now)),
+    })),
+  );
+}
+
 /** A record changes while it is looked up, cached, and served stale. */
 export const refine: RefineScopeDefinition = {
   config: 'MCDnsResolutionRefine.cfg',
-  protocol: dnsResolution(retrying),
+  protocol: finite(retrying),
   options: { network: 'set' },
   workload: each(resolve('alice'), publish(address('new')), publish(none)),
   faults: [],
@@ -122,14 +140,14 @@ export const refine: RefineScopeDefinition = {
 export const refineZeroTtl: RefineScopeDefinition = {
   ...refine,
   config: 'MCDnsResolutionRefineZeroTtl.cfg',
-  protocol: dnsResolution({ ...retrying, ttl: 0, negativeTtl: 0 }),
+  protocol: finite({ ...retrying, ttl: 0, negativeTtl: 0 }),
 };
 
 /** The resolver crashes at any time, and responses from before the crash reach its new queries. A constraint bounds the queries. */
 export const refineCrash: RefineScopeDefinition = {
   ...refine,
   config: 'MCDnsResolutionRefineCrash.cfg',
-  protocol: dnsResolution({ ...small, triesMax: 1 }),
+  protocol: finite({ ...small, triesMax: 1 }),
   workload: each(resolve('alice')),
   faults: ['crash'],
   crashable: ['resolver'],
@@ -145,13 +163,15 @@ export const refineCrashLarge: RefineScopeDefinition = {
 export const refineTransfer: RefineScopeDefinition = {
   config: 'MCZoneTransferRefine.cfg',
   mapping: transferMapping,
-  protocol: dnsResolution({
-    ...fixed,
-    stubs: [],
-    zones: new Map([['', ['ns', 'ns2']]]),
-    batchMax: 1,
-    refreshesMax: 3,
-  }),
+  protocol: withStoppedClocks(
+    dnsResolution({
+      ...fixed,
+      stubs: [],
+      zones: new Map([['', ['ns', 'ns2']]]),
+      batchMax: 1,
+      refreshesMax: 3,
+    }),
+  ),
   options: { network: 'set', link: () => ({ order: 'fifo', lossy: false, duplicating: false }) },
   workload(world) {
     const made = callsOf(world, 'ns');

@@ -1,7 +1,8 @@
 /** The cluster of the replay scope, and how mappings and properties read a world. */
-import type { NodeId, World } from 'lockstep/model';
+import type { MappingContext, NodeId, World } from 'lockstep/model';
 import { type Setting, settingOf } from '../../impl/dns-resolution/options.ts';
 import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
+import { uninterrupted } from '../lib/whole-step.ts';
 import { attacker, attackersZone } from './attacker.ts';
 
 /** The root, and three zones with the same servers. */
@@ -54,6 +55,14 @@ export function stateOf<State>({ nodes }: World, node: NodeId): State | undefine
 }
 
 export const resolverOf = (world: World) => stateOf<Resolver>(world, 'resolver');
+
+/** A `Tick` for each second that the resolver counts in this step, until everything has expired. */
+export function ticksIn(context: MappingContext): readonly (readonly ['Tick'])[] {
+  const [was, is] = [resolverOf(context.before), resolverOf(uninterrupted(context))];
+  if (was === undefined || is === undefined) return [];
+  const { ttl, staleMax, timeout } = is.setting;
+  return Array(Math.min(is.now - was.now, ttl + staleMax + timeout + 1)).fill(['Tick']);
+}
 
 /** The servers of the deepest zone that contains the name, compared label by label. */
 export function authoritiesOf(name: string, zones: Setting['zones']): readonly NodeId[] {

@@ -49,7 +49,7 @@ function boundedLag({ retry, expire, secondTicks }: Setting): TimedProperty {
     return (step) => {
       for (const { dest, serial, isLast } of sent(step, 'Transfer'))
         if (isLast) confirmed.set(`${dest} ${serial}`, step.at);
-      const served = isSecondary(step.before) ? step.before.served : undefined;
+      const served = isSecondary(step.after) ? step.after.served : undefined;
       if (served === undefined || sent(step, 'Answer').length === 0) return undefined;
       const age = step.at - (confirmed.get(`${step.node} ${served.serial}`) ?? -Infinity);
       return age <= (retry + expire) * secondTicks + 1 || `its copy is ${age} ticks old`;
@@ -98,7 +98,11 @@ function ofQueries({ timeout, secondTicks }: Setting): readonly TimedProperty[] 
     pending: queriesOf,
   };
   return [
-    within<Resolver>('a query ends within its timeout', { ...rule, ticks: timeout * secondTicks }),
+    // The clock is read in whole ticks.
+    within<Resolver>('a query ends within its timeout', {
+      ...rule,
+      ticks: timeout * secondTicks + 1,
+    }),
     notBefore<Resolver>('a query times out at most one second early', {
       appliesTo: rule.appliesTo,
       opens: (step) => sent(step, 'Question').map(({ id, port }) => id + port),

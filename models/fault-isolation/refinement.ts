@@ -9,7 +9,7 @@ import {
   withoutEffects,
 } from 'lockstep/model';
 import { byRendezvous } from '../../impl/lib/hash/placements.ts';
-import { withStoppedClocks } from '../lib/raft-group.ts';
+import { withStoppedClocks } from '../lib/clocks.ts';
 import { type Cluster, cellsOf, clusterOf, fixed, isWorker, protocolFor } from './cluster.ts';
 import { shardingMapping } from './sharding-mapping.ts';
 import { contentOf, directoryIn, routesIn } from './views.ts';

@@ -12,6 +12,7 @@ import {
 import { quorumIndex } from '../../impl/lib/quorum.ts';
 import type { Command, Entry } from '../../impl/raft/command.ts';
 import type { Message } from '../../impl/raft/message.ts';
+import { mapPrograms } from './clocks.ts';
 import { playedOrThrow } from './played-or-throw.ts';
 
 interface Sent {
@@ -82,30 +83,6 @@ function note(logs: Logs, message: Message, servers: number): void {
 }
 
 type AnyProgram = ReturnType<Protocol['program']>;
-
-function mapPrograms(protocol: Protocol, change: (program: AnyProgram) => AnyProgram): Protocol {
-  const programs = new Map(protocol.nodes.map((node) => [node, change(protocol.program(node))]));
-  return { ...protocol, program: (node) => programs.get(node) as AnyProgram };
-}
-
-const stopped = { monotonic: 0, wall: 0 };
-
-/** The protocol with clocks that stand still, so that only its timers measure time. Its worlds can then repeat, and come to rest. */
-export function withStoppedClocks(protocol: Protocol): Protocol {
-  const timeless = mapPrograms(protocol, (program) => {
-    const { start, receive, timeout, synced, call, input } = program;
-    return {
-      ...program,
-      start: (self, records, files) => start(self, records, files, stopped),
-      receive: (state, message) => receive(state, message, stopped),
-      ...(timeout && { timeout: (state, timer) => timeout(state, timer, stopped) }),
-      ...(synced && { synced: (state, tag, outcome) => synced(state, tag, outcome, stopped) }),
-      ...(call && { call: (state, operation) => call(state, operation, stopped) }),
-      ...(input && { input: (state, given) => input(state, given, stopped) }),
-    };
-  });
-  return { ...timeless, readsClock: false };
-}
 
 /** For `refine`: the protocol begins where the moves lead, has no timers, and syncs at once. Its nodes must not crash. */
 export function startedBy(protocol: Protocol, moves: readonly (Move | Event)[]): Protocol {

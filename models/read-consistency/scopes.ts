@@ -4,7 +4,8 @@ import {
   type ReadConsistencyOptions,
   readConsistency,
 } from '../../impl/read-consistency/read-consistency.ts';
-import { startedBy, withStoppedClocks } from '../lib/raft-group.ts';
+import { withStoppedClocks } from '../lib/clocks.ts';
+import { startedBy } from '../lib/raft-group.ts';
 
 export const replicas = ['r1', 'r2', 'r3'];
 export const clients = ['alice', 'bob', 'carol'];

@@ -40,7 +40,7 @@ VARIABLES
     left,      \* its remaining TTL; 0 or less: it is stale
     asked,     \* asked[question]: whose server the query was sent to
     open,      \* the outstanding query, or 0
-    waited,    \* seconds since it was sent
+    waited,    \* seconds since it was sent, up to Timeout + 1
     answers    \* the responses of the zone's servers
 
 vars == <<zone, server, cached, left, asked, open, waited, answers>>
@@ -55,7 +55,7 @@ TypeOK ==
     /\ left \in (1 - StaleMax)..Ttl
     /\ asked \in Seq({"root", "zone"})
     /\ open \in {0, Len(asked)}
-    /\ waited \in 0..Timeout
+    /\ waited \in 0..(Timeout + 1)
     /\ answers \subseteq [question : DOMAIN asked, version : Version]
 
 \* In the first version there is no such name.
@@ -104,7 +104,7 @@ Send(dest) ==
 \* A cache miss, or a retry. All stubs share the one outstanding query.
 Ask ==
     /\ ~Fresh
-    /\ open = 0 \/ waited = Timeout
+    /\ open = 0 \/ waited >= Timeout
     /\ Send(IF server > 0 THEN "zone" ELSE "root")
     /\ UNCHANGED <<zone, server, cached, left, answers>>
 
@@ -113,6 +113,7 @@ Ask ==
 \* response is unknown.
 Refer ==
     /\ open # 0
+    /\ waited <= Timeout
     /\ asked[open] = "root"
     /\ server' = IF Ttl > waited THEN Ttl - waited ELSE 0
     /\ Send("zone")
@@ -151,6 +152,7 @@ Store(version) ==
 Receive(answer) ==
     /\ IsOpen(answer.question)
     /\ IsInZone(answer.question)
+    /\ waited <= Timeout
     /\ Store(answer.version)
     /\ open' = 0
     /\ waited' = 0
@@ -163,15 +165,14 @@ Serve == Fresh /\ UNCHANGED vars
 \* is not renewed.
 GiveUp ==
     /\ open # 0
-    /\ waited = Timeout
+    /\ waited >= Timeout
     /\ open' = 0
     /\ waited' = 0
     /\ UNCHANGED <<zone, server, cached, left, asked, answers>>
 
-\* One second passes.
+\* One second passes. A resolver that is paused misses its timeout.
 Tick ==
-    /\ waited < Timeout
-    /\ waited' = IF open = 0 THEN 0 ELSE waited + 1
+    /\ waited' = IF open = 0 \/ waited > Timeout THEN waited ELSE waited + 1
     /\ server' = IF server = 0 THEN 0 ELSE server - 1
     /\ IF cached = Nothing \/ left = 1 - StaleMax
          THEN cached' = Nothing /\ left' = 0

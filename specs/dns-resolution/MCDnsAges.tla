@@ -18,7 +18,7 @@ TtlOfAll(version) == Ttl
 \* A stale answer that was served is fresh again.
 GiveUpAndRenew ==
     /\ open # 0
-    /\ waited = Timeout
+    /\ waited >= Timeout
     /\ open' = 0
     /\ waited' = 0
     /\ left' = IF cached = Nothing THEN 0 ELSE 1

@@ -27,7 +27,7 @@ DropQuestionInCrash ==
 GiveUpAtLast ==
     /\ Len(asked) = MaxQuestion
     /\ open # 0
-    /\ waited = Timeout
+    /\ waited >= Timeout
     /\ open' = 0
     /\ waited' = 0
     /\ UNCHANGED <<zone, server, cached, left, asked, answers>>
@@ -56,7 +56,7 @@ IsInZoneAlways(question) == TRUE
 \* The failure is cached instead of the answer.
 GiveUpAndForget ==
     /\ open # 0
-    /\ waited = Timeout
+    /\ waited >= Timeout
     /\ open' = 0
     /\ waited' = 0
     /\ cached' = Nothing

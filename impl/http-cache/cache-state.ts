@@ -39,7 +39,7 @@ export interface Cache extends Store {
   readonly starts: number;
   /** The number of requests sent since the start. */
   readonly asked: number;
-  /** The clock, in seconds. It stands still while no age matters. */
+  /** The monotonic clock at the last step, in whole seconds. */
   readonly now: number;
   /** By the id of the request. */
   readonly open: ReadonlyMap<string, Open>;

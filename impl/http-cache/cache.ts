@@ -7,7 +7,7 @@ import { mapValues, without } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, persist } from '../lib/effects.ts';
 import { forEachItem } from '../lib/steps.ts';
 import { timerParts } from '../lib/timer-name.ts';
-import type { Program } from '../protocol.ts';
+import type { Program, Time } from '../protocol.ts';
 import { answer, gatewayTimeout } from './answer.ts';
 import { ageOf, type Cache, type CacheSetting, type CacheStep, type Open } from './cache-state.ts';
 import {
@@ -16,10 +16,10 @@ import {
   isSafe,
   type Message,
   type MessageOf,
-  nextSecond,
   type Request,
   type Response,
   type StartRecord,
+  ticks,
 } from './message.ts';
 import { ageValueOf, endToEnd, mayStore, policyOf } from './policy.ts';
 import { forward, serveIfError, serveOrAsk, serveStored } from './serve.ts';
@@ -118,17 +118,13 @@ export function giveUp(state: Cache, id: string, failure = gatewayTimeout): Cach
   });
 }
 
-/** @spec HttpCache!TickCache */
-export function tickCache(state: Cache): CacheStep {
-  const { open, now, setting } = state;
-  const isCounted = now < setting.secondsMax && (open.size > 0 || hasUsable(state));
-  return { state: isCounted ? { ...state, now: now + 1 } : state, effects: [nextSecond] };
-}
-
-function hasUsable(state: Cache): boolean {
-  for (const variants of state.pages.values())
-    if (variants.some((stored) => isUsable(state, stored))) return true;
-  return false;
+/**
+ * Each request, response and timeout begins by reading the clock, so a pause of the process adds to every age.
+ * @spec HttpCache!TickCache
+ */
+export function tickCache(state: Cache, { monotonic }: Time): Cache {
+  const now = Math.min(Math.floor(monotonic / ticks.second), state.setting.secondsMax);
+  return now > state.now ? { ...state, now } : state;
 }
 
 /** @spec HttpCache!Evict */
@@ -156,19 +152,18 @@ export function cacheProgram(setting: CacheSetting): CacheProgram {
   return {
     start: (self, records) => ({
       state: { setting, self, starts: startsIn(records), ...empty },
-      effects: [persist('started'), nextSecond],
+      effects: [persist('started')],
     }),
     compacted: (_self, records) => [{ starts: startsIn(records) }],
-    call: (state, request) => serveOrAsk(state, { node: state.self, id: '', request }),
-    receive(state, message) {
+    call: (state, request, now: Time) =>
+      serveOrAsk(tickCache(state, now), { node: state.self, id: '', request }),
+    receive(before, message, now: Time) {
+      const state = tickCache(before, now);
       if (message.type === 'Response') return receive(state, message);
       const { source: node, id, request } = message;
       return serveOrAsk(state, { node, id, request });
     },
-    timeout(state, timer) {
-      const [kind, id] = timerParts(timer);
-      return kind === 'wait' ? giveUp(state, id) : tickCache(state);
-    },
+    timeout: (state, timer, now: Time) => giveUp(tickCache(state, now), timerParts(timer)[1]),
     input: evict,
   };
 }

@@ -54,6 +54,7 @@ export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram>
     name: 'http-cache',
     nodes: [origin, ...(proxy === undefined ? [] : [proxy]), ...clients],
     clients,
+    readsClock: true,
     program(node) {
       if (node === origin) return ofOrigin;
       return node === proxy ? ofProxy : ofClient;

@@ -3,7 +3,6 @@
  * connection matches them, as in impl/http.
  */
 
-import { setTimer } from '../lib/effects.ts';
 import type { Fields } from '../lib/http-fields/fields.ts';
 import type { Effect, Envelope } from '../protocol.ts';
 
@@ -46,12 +45,10 @@ export type StartRecord = 'started' | { readonly starts: number };
 export type HttpEffect = Effect<Message, Written | 'started', Response>;
 
 /**
- * A tick has ten milliseconds. Timers may be late by a tenth, and a slow clock would make stale responses look fresh, so a
+ * A tick has ten milliseconds. A clock may be slow by a tenth, which would make stale responses look fresh, so a
  * `second` is a little short. `wait` is the default timeout of a request to the origin.
  */
 export const ticks = { second: 90, wait: 1000 } as const;
-
-export const nextSecond: HttpEffect = setTimer('second', ticks.second);
 
 /** Whether the status is 5xx. */
 export const hasFailed = ({ status }: Response) => String(status).startsWith('5');

@@ -5,7 +5,7 @@
 
 import { serveRequest } from '../http/origin.ts';
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
-import { persist, send } from '../lib/effects.ts';
+import { persist, send, setTimer } from '../lib/effects.ts';
 import { sha256 } from '../lib/hash/sha256.ts';
 import { type Fields, fieldOf } from '../lib/http-fields/fields.ts';
 import { formatDate } from '../lib/http-fields/http-date.ts';
@@ -16,9 +16,9 @@ import {
   type HttpEffect,
   type Message,
   type MessageOf,
-  nextSecond,
   type Request,
   type Response,
+  ticks,
   type Written,
 } from './message.ts';
 import { preconditionsOf, validatorsOf } from './policy.ts';
@@ -34,6 +34,8 @@ export interface Origin {
 }
 
 type OriginStep = Step<Origin, HttpEffect>;
+
+const nextSecond: HttpEffect = setTimer('second', ticks.second);
 
 const methods = ['GET', 'HEAD', 'PUT', 'DELETE'];
 

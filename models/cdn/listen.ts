@@ -6,7 +6,6 @@ import {
   type ListenScope,
   type NodeId,
   type Protocol,
-  withScaledTimers,
   withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
@@ -14,6 +13,7 @@ import { defaultTuning } from '../../impl/cdn/options.ts';
 import { type Message, ticks } from '../../impl/http-cache/message.ts';
 import { complete } from '../../impl/lib/effects.ts';
 import { listen as httpCache, originTicks } from '../http-cache/listen.ts';
+import { withScaledTicks } from '../lib/clocks.ts';
 import { replayed, type Setup } from './scopes.ts';
 
 /** The nodes of a real cluster, with or without the listener. */
@@ -54,7 +54,7 @@ function passingErrorsOn(client: Client): Client {
 function protocol(context: ListenContext): Protocol {
   const clients = [...cluster.clients, ...context.clients];
   // The caches assume ticks of 10 milliseconds.
-  const scaled = withScaledTimers(
+  const scaled = withScaledTicks(
     cdn({ ...cluster, ...timeouts, clients }),
     10 / context.tickMillis,
   );

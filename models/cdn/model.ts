@@ -35,7 +35,10 @@ export const model = defineModel({
     'Garcia-Luna-Aceves, Loop-Free Routing Using Diffusing Computations, 1993',
     'RFC 8966, The Babel Routing Protocol',
   ],
-  revisions: [timeoutTimerRenamed],
+  revisions: [
+    timeoutTimerRenamed,
+    { change: 'a cache reads the clock, and has no timer `second`' },
+  ],
   recorded,
   configs: [
     'MCPurgeBarrier.cfg',
@@ -69,7 +72,7 @@ export const model = defineModel({
     options: { network: 'copies', link },
     workload: workload(6),
     faults: [...usualFaults, 'pause'],
-    clock: { share: 0.3, delay: 3, pause: 30 },
+    clock: { share: 0.3, delay: 3, pause: 250 },
     settings,
     survives: [['e1'], ['origin']],
     crashesMax: 4,

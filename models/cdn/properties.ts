@@ -19,6 +19,7 @@ import type { Message, MessageOf, Routed } from '../../impl/cdn/message.ts';
 import { type CdnSettings, serversOf } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import type { Shield } from '../../impl/cdn/shield.ts';
+import { honestAge } from '../lib/honest-age.ts';
 import { observing } from '../lib/observing.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { retriesMax, type Setup } from './scopes.ts';
@@ -247,6 +248,7 @@ export function checks({ settings, isPartial }: Setup): NodeChecks {
       }),
       linkCosts(settings),
       uniqueNames,
+      honestAge,
     ],
   };
 }

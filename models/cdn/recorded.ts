@@ -19,12 +19,12 @@ export const recorded = {
     "messagesPerTickAtRest": 1.35,
   },
   mutants: {
-    "a fill from before a purge is stored after it": 3,
-    "only the edges are purged": 1,
+    "a fill from before a purge is stored after it": 6,
+    "only the edges are purged": 5,
     "requests are not collapsed": 1,
-    "an edge skips the purges that the log has dropped": 3,
-    "the first acknowledgement completes a purge": 1,
-    "any route is feasible": 20,
-    "an edge without a route withdraws from service": 4,
+    "an edge skips the purges that the log has dropped": 22,
+    "the first acknowledgement completes a purge": 3,
+    "any route is feasible": 3,
+    "an edge without a route withdraws from service": 1,
   },
 };

@@ -3,18 +3,15 @@ import {
   defineSoak,
   input,
   type NodeId,
-  notBefore,
   type SoakClientView,
   type SoakView,
-  type TimedStep,
-  within,
   withSetup,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
 import { type CdnSettings, serversOf } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import type { Shield } from '../../impl/cdn/shield.ts';
-import { type Request, ticks } from '../../impl/http-cache/message.ts';
+import type { Request } from '../../impl/http-cache/message.ts';
 import { purgeBarrier } from './condition.ts';
 import { bareRequest, getRequest, type Kind, kinds, languageOf, putRequest } from './pages.ts';
 import { drawTuning, origin, replayed, shield, siteOf } from './scopes.ts';
@@ -82,9 +79,6 @@ const lostCallTicks = ({ cdn: own }: Setting): number =>
 
 const calmCallTicks = 4 * slowTicks + 4;
 
-const ages = ({ before, after }: TimedStep<Server>): boolean =>
-  (after?.cache?.now ?? 0) > (before?.cache?.now ?? 0);
-
 export const soak = defineSoak<Setting, View['memory']>({
   draw: (fc) =>
     fc
@@ -136,19 +130,6 @@ export const soak = defineSoak<Setting, View['memory']>({
   ],
   runs: 7,
   condition: purgeBarrier,
-  timed: (setting) => [
-    notBefore<Server>('a cache counts a second only once', {
-      opens: ages,
-      forbids: ages,
-      ticks: ticks.second,
-    }),
-    within<Server>('a fresh page ages', {
-      appliesTo: (_, node) => serversOf(setting.cdn).includes(node),
-      pending: ({ cache: { now, pages } }) =>
-        [...pages.values()].flat().some(({ born, policy }) => now - born < policy.lifetime) && now,
-      ticks: ticks.second,
-    }),
-  ],
   checks: [
     {
       name: 'no route has a loop',

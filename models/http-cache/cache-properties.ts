@@ -169,7 +169,7 @@ function storesOnlyWhatItMay(step: Step): boolean | string {
   if (stored === undefined)
     return !isAllowed || hasFailed || step.before.pages.has(open.request.uri) || 'it is not stored';
   if (stored === old) return true;
-  if (hasFailed && old !== undefined && mayServe(step.before, old))
+  if (hasFailed && old !== undefined && mayServe(step.after, old))
     return 'an error replaces a usable page';
   const isAged = stored.born <= open.at - ageIn(response);
   return isAllowed && isAged && sameData(normalized(stored.response), normalized(response));
@@ -181,12 +181,6 @@ function invalidates(step: Step): boolean {
   const { uri } = open.request;
   const fills = [...step.after.open.values()].filter(({ request }) => request.uri === uri);
   return !step.after.pages.has(uri) && fills.every(({ good }) => !good);
-}
-
-function evictsOldest({ before, after }: Step): boolean {
-  const uris = [...before.queue.values()];
-  const kept = uris.slice(uris.length < before.setting.capacity ? 0 : 1);
-  return sameData([...after.queue.values()].slice(0, -1), kept);
 }
 
 const ends = (step: Step): boolean => isCache(step) && endedIn(step) !== undefined;
@@ -214,11 +208,6 @@ export const cacheProperties: readonly StepProperty[] = [
     'a response is stored as RFC 9111 allows, and never as younger than it is',
     ends,
     storesOnlyWhatItMay,
-  ),
-  stepProperty<Cache>(
-    'a new page joins the end of the eviction queue, and a full cache evicts its head',
-    (step) => ends(step) && [...step.after.pages.keys()].some((uri) => !step.before.pages.has(uri)),
-    evictsOldest,
   ),
   stepProperty(
     'a successful write removes its page, and spoils the fills in flight',

@@ -13,8 +13,9 @@ import {
 import type { Cache } from '../../impl/http-cache/cache-state.ts';
 import { type HttpCacheOptions, httpCache } from '../../impl/http-cache/http-cache.ts';
 import type { Origin } from '../../impl/http-cache/origin.ts';
+import { honestAge } from '../lib/honest-age.ts';
 import { observing } from '../lib/observing.ts';
-import { cacheProperties, mayServe, sent } from './cache-properties.ts';
+import { cacheProperties, sent } from './cache-properties.ts';
 import { originProperties } from './origin-properties.ts';
 
 export const [secondTicks, defaultTimeoutTicks] = [90, 1000];
@@ -23,16 +24,9 @@ export const [secondTicks, defaultTimeoutTicks] = [90, 1000];
 export const browserTimeoutOf = (timeoutTicks: number): number => 2 * timeoutTicks + secondTicks;
 
 const isCache = (_: unknown, node: string): boolean => node !== 'origin';
-const clockOf = (state?: Cache | Origin) => state && ('date' in state ? state.date : state.now);
 
-function isCounting(state: Cache | Origin): boolean {
-  if ('date' in state) return state.date < state.secondsMax;
-  const stored = [...state.pages.values()].flat();
-  return state.open.size > 0 || stored.some((one) => mayServe(state, one));
-}
-
-const advances = ({ before, after }: TimedStep<Cache | Origin>): boolean =>
-  before !== undefined && after !== undefined && clockOf(before) !== clockOf(after);
+const advances = ({ before, after }: TimedStep<Origin>): boolean =>
+  before !== undefined && after !== undefined && before.date !== after.date;
 
 /** Otherwise a user could get the response to another user's request from before a restart. */
 const uniqueIds = observing('a cache never uses the id of a request again', () => {
@@ -44,6 +38,12 @@ const uniqueIds = observing('a cache never uses the id of a request again', () =
     }
     return true;
   };
+});
+
+/** Otherwise pages would expire early. The clock is read in whole ticks. */
+const steadyClock = observing('a cache counts no more seconds than have passed', () => (step) => {
+  const { now } = (step.after ?? {}) as Partial<Cache>;
+  return now === undefined ? undefined : now * secondTicks <= step.at + 1 || `it is at ${now} s`;
 });
 
 function timedOf(timeoutTicks: number): readonly TimedProperty[] {
@@ -65,11 +65,11 @@ function timedOf(timeoutTicks: number): readonly TimedProperty[] {
         [...open.values()].flatMap(({ askers }) => askers.map(({ node, id }) => `${node} ${id}`)),
       ticks: 2 * timeoutTicks,
     }),
-    within<Cache | Origin>('a clock advances every second while an age depends on it', {
-      pending: (state) => isCounting(state) && `second ${clockOf(state)}`,
+    within<Origin>("the origin's date advances every second", {
+      pending: ({ date, secondsMax }) => date < secondsMax && `second ${date}`,
       ticks: secondTicks,
     }),
-    notBefore<Cache | Origin>('a clock advances at most once in a second', {
+    notBefore<Origin>("the origin's date advances at most once in a second", {
       opens: advances,
       forbids: advances,
       ticks: secondTicks,
@@ -97,6 +97,6 @@ export function checks({
       ),
     ],
     stepProperties: [...cacheProperties, ...originProperties, durableBeforeSent()],
-    timed: [...timedOf(timeoutTicks), uniqueIds],
+    timed: [...timedOf(timeoutTicks), uniqueIds, honestAge, steadyClock],
   };
 }

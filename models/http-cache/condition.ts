@@ -1,18 +1,11 @@
 /**
  * What the users of a chain of caches rely on. No user gets a page that was made for another, misses their own write, or gets an
- * older page than the origin allows. The last needs steady clocks, and in a generated run timers fire at any time. So a stale
- * read is a violation only if steady clocks could have produced it.
+ * older page than the origin allows.
  */
-import {
-  type Applied,
-  type Clocks,
-  type Condition,
-  type ConditionVerdict,
-  couldBeSteady,
-  type RecordedOperation,
-} from 'lockstep/model';
+import type { Applied, Condition, ConditionVerdict, RecordedOperation } from 'lockstep/model';
 import type { Request, Response, Written } from '../../impl/http-cache/message.ts';
 import { render } from '../../impl/http-cache/origin.ts';
+import { elapsedIn } from '../lib/clocks.ts';
 import { generated } from './generated-requests.ts';
 import { grace, lifetime, site } from './pages.ts';
 
@@ -20,12 +13,6 @@ const secondTicks = 100;
 
 /** A cache counts whole seconds, so each of the two on the way may be a second behind. */
 const boundTicks = (lifetime + grace + 1) * secondTicks;
-
-/** Timers are late by a tenth at most. */
-const clocks: Clocks = {
-  slowness: 1.1,
-  tells: (_node, timer) => (timer === 'second' ? 'most' : 'nothing'),
-};
 
 interface Write {
   readonly page: Pick<Written, 'uri' | 'body'>;
@@ -76,7 +63,7 @@ function judgeRead(
   const missed = writes.filter((write) => write.invoke > since && write.end < invoke);
   if (missed.some((write) => write.user === user))
     return broken('read your own writes', `${user} got ${JSON.stringify(body)} after a write`);
-  const isOld = missed.some(({ end }) => couldBeOld(steps.slice(end, invoke + 1)));
+  const isOld = missed.some(({ end }) => elapsedIn(steps.slice(end, invoke + 1)) >= boundTicks);
   return isOld
     ? broken('bounded staleness', `${user} got ${JSON.stringify(body)} too long after a write`)
     : undefined;
@@ -84,11 +71,4 @@ function judgeRead(
 
 function broken(name: string, words: string): ConditionVerdict {
   return { verdict: 'violation', broken: name, words };
-}
-
-/** Whether, with steady clocks, these steps could have taken longer than the caches may lag. */
-function couldBeOld(steps: readonly Applied[]): boolean {
-  if (steps.length === 0) return false;
-  const tooLong = { from: 0, to: steps.length - 1, ticks: boundTicks, least: true };
-  return couldBeSteady(steps, clocks, [tooLong]);
 }

@@ -1,5 +1,7 @@
 /** The study site's picture of HTTP caching: the copies in each cache with their ages, and the requests that wait. */
 import type { Cell, Lesson } from 'lockstep/model';
+import { timeOf } from 'lockstep/model';
+import { tickCache } from '../../impl/http-cache/cache.ts';
 import type { Cache } from '../../impl/http-cache/cache-state.ts';
 import type { Origin } from '../../impl/http-cache/origin.ts';
 import type { Stored } from '../../impl/http-cache/store.ts';
@@ -19,7 +21,8 @@ function cellsOf({ now }: Cache, { request, response, born, policy }: Stored): r
 }
 
 export const lesson: Lesson = {
-  picture({ nodes }) {
+  picture(world) {
+    const { nodes } = world;
     const origin = nodes.get('origin')?.state as Origin | undefined;
     const caches = [...nodes]
       .filter(([label]) => label !== 'origin')
@@ -33,7 +36,11 @@ export const lesson: Lesson = {
       if (cache === undefined || stored.length === 0)
         return [{ label, note: cache ? 'empty' : 'down', cells: [] }];
       const note = cache.setting.isShared ? 'shared' : 'private';
-      return stored.map((one) => ({ label, note, cells: cellsOf(cache, one) }));
+      return stored.map((one) => ({
+        label,
+        note,
+        cells: cellsOf(tickCache(cache, timeOf(world, label)), one),
+      }));
     });
     const waiting = caches.map(({ label, cache }) => ({
       label,

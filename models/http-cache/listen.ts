@@ -2,15 +2,14 @@
  * The proxy of `lockstep run http-cache --listen`. The listener's clients serve unrelated users, so they are not
  * browsers: they have no cache, and pass each request to the shared proxy.
  */
-import {
-  type HttpAdapter,
-  type HttpResponse,
-  type ListenContext,
-  type ListenScope,
-  type NodeId,
-  type Program,
-  type Protocol,
-  withScaledTimers,
+import type {
+  HttpAdapter,
+  HttpResponse,
+  ListenContext,
+  ListenScope,
+  NodeId,
+  Program,
+  Protocol,
 } from 'lockstep/model';
 import { gatewayTimeout } from '../../impl/http-cache/answer.ts';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
@@ -25,6 +24,7 @@ import {
 } from '../../impl/lib/client/single-attempt.ts';
 import { send } from '../../impl/lib/effects.ts';
 import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
+import { withScaledTicks } from '../lib/clocks.ts';
 import { site, userNames } from './pages.ts';
 
 const [origin, proxy] = ['origin', 'proxy'];
@@ -92,7 +92,7 @@ function protocol({ clients, tickMillis }: ListenContext): Protocol {
     return clients.includes(node) ? passThrough : plain.program(node);
   };
   // The caches assume ticks of 10 milliseconds.
-  return withScaledTimers({ ...plain, readsClock: true, program }, 10 / tickMillis);
+  return withScaledTicks({ ...plain, program }, 10 / tickMillis);
 }
 
 /** A cache's own 504 has no fields, and an origin's has at least a `Date`. */

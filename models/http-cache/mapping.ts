@@ -3,16 +3,17 @@
  * page, in the cache next to the origin.
  */
 import {
+  type ActionOf,
   defineSignature,
   type Effect,
   inferred,
-  type MappedOf,
   type MappingContext,
   stutter,
 } from 'lockstep/model';
 import type { Message, Request, Response } from '../../impl/http-cache/message.ts';
 import { dateOf } from '../../impl/http-cache/policy.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
+import { uninterrupted } from '../lib/whole-step.ts';
 import { kindOf, lifetime, watched } from './pages.ts';
 import {
   ageIn,
@@ -51,8 +52,7 @@ const spec = defineSignature({
     Crash: [],
   },
 });
-type Mapped = MappedOf<typeof spec>;
-type Action = Extract<Mapped, readonly [string, ...unknown[]]>;
+type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
@@ -97,61 +97,77 @@ export const mapping = spec.mapping({
   },
 
   actions: {
-    deliver: (context) => received(context, context.event.message as Message),
+    deliver: (context) => afterTicks(context, received(context, context.event.message as Message)),
     // A browser's own user.
-    call: (context) => (isCache(context) ? asked(context, context.event.operation) : stutter),
+    call: (context) =>
+      isCache(context) ? afterTicks(context, asked(context, context.event.operation)) : stutter,
     timer(context) {
-      const { node, event } = context;
-      const [kind, id] = timerParts(event.timer);
-      if (node === 'origin') return ['TickOrigin'];
+      if (context.node === 'origin') return ['TickOrigin'];
       if (!isCache(context)) return stutter;
-      return kind === 'second' ? ['TickCache'] : closed(context, id, (q) => ['GiveUp', q]);
+      const [, id] = timerParts(context.event.timer);
+      return afterTicks(
+        context,
+        closed(context, id, (q) => ['GiveUp', q]),
+      );
     },
-    input: (context) => (isCache(context) ? ['Evict'] : stutter),
+    input: (context) => afterTicks(context, evicted(context)),
     crash: (context) => (isCache(context) ? ['Crash'] : stutter),
     restart: stutter,
     // Network faults need no rule: a lost response is one that is never received.
   },
 });
 
-function received(context: MappingContext, message: Message): Mapped {
+/** The cache first counts the seconds since its last step. */
+function afterTicks(context: MappingContext, actions: readonly Action[]): readonly Action[] {
+  const [was, is] = [cacheOf(context.before), cacheOf(uninterrupted(context))];
+  return [...Array(was && is ? is.now - was.now : 0).fill(['TickCache']), ...actions];
+}
+
+const evicted = ({ before, after }: MappingContext): readonly Action[] =>
+  isStored(before) && !isStored(after) ? [['Evict']] : [];
+
+function received(context: MappingContext, message: Message): readonly Action[] {
   const { before, node, effects } = context;
   if (message.type === 'Request') {
-    if (node !== 'origin') return isCache(context) ? asked(context, message.request) : stutter;
-    if (message.request.uri !== watched) return stutter;
+    if (node !== 'origin') return isCache(context) ? asked(context, message.request) : [];
+    if (message.request.uri !== watched) return [];
     if (isWrite(message.request)) {
-      return ['Write', kindOf(message.request)];
+      return [['Write', kindOf(message.request)]];
     }
-    return ['Respond', numberOf(trafficIn(before), message.id), pagesOf(before).length, 0];
+    return [['Respond', numberOf(trafficIn(before), message.id), pagesOf(before).length, 0]];
   }
-  if (!isCache(context)) return stutter;
+  if (!isCache(context)) return [];
   const request = cacheOf(before)?.open.get(message.id)?.request;
-  if (request === undefined) return stutter;
+  if (request === undefined) return [];
   if (isWatched(request)) return closed(context, message.id, (q) => ['Receive', q, inferred]);
   // A write counts when its success is passed on.
   const isPassedOn = effects.some(({ kind }) => kind === 'send' || kind === 'complete');
   if (isWrite(request) && request.uri === watched)
-    return isPassedOn ? ['Invalidate', positionOf(pagesOf(before), request)] : stutter;
+    return isPassedOn ? [['Invalidate', positionOf(pagesOf(before), request)]] : [];
   // Another page has displaced this one.
-  return isStored(before) && !isStored(context.after) ? ['Evict'] : stutter;
+  return evicted(context);
 }
 
 /** A user's request arrives. */
-function asked(context: MappingContext, operation: unknown): Mapped {
+function asked(context: MappingContext, operation: unknown): readonly Action[] {
   const request = operation as Request;
-  if (!isWatched(request)) return stutter;
+  if (!isWatched(request)) return [];
   return [...actionsOf(context.effects, userOf(request)), ...joinedIn(context)];
 }
 
 /** An upstream request ends. That action answers the first waiting user, and the others are then handled like new requests. */
-function closed(context: MappingContext, id: string, end: (q: unknown) => Action): Mapped {
+function closed(
+  context: MappingContext,
+  id: string,
+  end: (q: unknown) => Action,
+): readonly Action[] {
   const { before, effects } = context;
   const open = cacheOf(before)?.open.get(id);
-  if (open === undefined || !isWatched(open.request)) return stutter;
+  if (open === undefined || !isWatched(open.request)) return [];
   const [q] = openOf(trafficIn(before), [id, open]);
   const ownEffects = open.askers.length > 0 ? 2 : 1;
   // The cache crashed before it replied.
-  if (effects.length < ownEffects) return stutter;
+  if (effects.length < ownEffects) return [];
   return [end(q), ...actionsOf(effects.slice(ownEffects)), ...joinedIn(context)];
 }
 

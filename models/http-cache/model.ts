@@ -1,7 +1,9 @@
 /** HTTP caching: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type LinkAssumption, type Protocol, withoutTimers } from 'lockstep/model';
+import { tickCache } from '../../impl/http-cache/cache.ts';
 import { brokenConfigs } from '../lib/broken-configs.ts';
-import { build, checks } from './checks.ts';
+import { mapPrograms, withStoppedClocks } from '../lib/clocks.ts';
+import { build, checks, secondTicks } from './checks.ts';
 import { collapsingMapping } from './collapsing-mapping.ts';
 import { boundedStaleness } from './condition.ts';
 import { conditionalMapping } from './conditional-mapping.ts';
@@ -15,7 +17,7 @@ import { recorded } from './recorded.ts';
 import { scenarios } from './scenarios.ts';
 import { chain, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, each, get, getTogether, load, put, settled, withEviction } from './workload.ts';
+import { anything, each, get, getTogether, load, put, settled, withInputs } from './workload.ts';
 
 /** Each request has its own connection: it may fail, and requests overtake each other, but none is duplicated. */
 const link = (): LinkAssumption => ({ order: 'any', lossy: true, duplicating: false });
@@ -30,11 +32,27 @@ const refined = {
 /** A proxy whose clock stands still. The specification has no browsers, so they have no timers. */
 function behindProxy(clients: readonly string[], originSeconds = 0): Protocol {
   return withoutTimers(
-    build({ ...chain, clients, secondsMax: { origin: originSeconds, caches: 0 } }),
-    (kind, node) =>
-      node === 'origin' ? originSeconds === 0 : node !== 'proxy' || kind === 'second',
+    withStoppedClocks(
+      build({ ...chain, clients, secondsMax: { origin: originSeconds, caches: 0 } }),
+    ),
+    (_, node) => (node === 'origin' ? originSeconds === 0 : node !== 'proxy'),
   );
 }
+
+/** Only an input passes time in a cache, so that a request can time out at any age. */
+const withSecondsAsInputs = (protocol: Protocol): Protocol => ({
+  ...mapPrograms(withStoppedClocks(protocol), (program) => ({
+    ...program,
+    input(state, given, now) {
+      if (given.type !== 'second') return program.input?.(state, given, now);
+      return {
+        state: tickCache(state, { monotonic: (state.now + 1) * secondTicks, wall: 0 }),
+        effects: [],
+      };
+    },
+  })),
+  validateInput: () => undefined,
+});
 
 const { proxy: _, ...withoutProxy } = chain;
 const endless = 'the workload ends, while the users of the specification go on';
@@ -49,6 +67,7 @@ export const model = defineModel({
     'Nottingham, RFC 5861: HTTP Cache-Control Extensions for Stale Content, 2010',
   ],
   files: { sources: ['../../impl/lib/http-fields/fields.ts'] },
+  revisions: [{ change: 'a cache reads the clock, and has no timer `second`' }],
   recorded,
   configs: [
     'MCHttpCache.cfg',
@@ -86,11 +105,11 @@ export const model = defineModel({
     protocol: build(chain),
     options: { network: 'copies', link },
     workload: anything,
-    faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
+    faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step', 'pause'],
     // The origin's clock goes back in a crash, which the specification does not allow. The soak crashes it.
     crashable: ['proxy', 'alice', 'bob', 'carol'],
     crashesMax: 4,
-    clock: { share: 0.15 },
+    clock: { share: 0.15, pause: 400 },
     settings,
     survives: [['proxy'], ['bob']],
     histories: 35,
@@ -102,12 +121,14 @@ export const model = defineModel({
   refine: {
     ...refined,
     config: 'MCHttpCacheRefine.cfg',
-    protocol: build({
-      ...withoutProxy,
-      clients: [sharedBrowser],
-      secondsMax: { origin: 0, caches: 3 },
-    }),
-    workload: withEviction(each(getTogether('alice'), getTogether('bob'))),
+    protocol: withSecondsAsInputs(
+      build({
+        ...withoutProxy,
+        clients: [sharedBrowser],
+        secondsMax: { origin: 0, caches: 3 },
+      }),
+    ),
+    workload: withInputs(each(getTogether('alice'), getTogether('bob'))),
   },
   refineAlso: [
     {

@@ -9,9 +9,7 @@ import {
   work,
 } from 'lockstep/model';
 import type { Message, Response } from '../../impl/http-cache/message.ts';
-import { get, put } from './workload.ts';
-
-const second = (node: string) => timer(node, 'second');
+import { get, put, second } from './workload.ts';
 
 /** `alice: first, bob: 204; 1 GET`: the result of each call, and the number of GET requests to the origin. */
 function summary({ world }: FinishedRun): string {
@@ -54,7 +52,7 @@ export const scenarios: readonly Scenario[] = [
     .expect(summary, 'alice: first, bob: first; 1 GET'),
   scenario('a stale page is served while the proxy revalidates it')
     .from(`RFC 5861, section 3; ${rfc} 4.3`)
-    .play(get('alice'), miss('alice'), second('proxy'), second('origin'), get('bob'))
+    .play(get('alice'), miss('alice'), second, timer('origin', 'second'), get('bob'))
     .play(arrive('Request bob', 'Response proxy bob', 'Request proxy origin', 'Response origin'))
     .play(get('carol'), arrive('Request', 'Response'))
     .expect(summary, 'alice: first, bob: first, carol: first; 2 GET'),

@@ -10,6 +10,7 @@ import {
 } from 'lockstep/model';
 import type { Origin } from '../../impl/http-cache/origin.ts';
 import { pickerOf } from '../lib/picker.ts';
+import { secondTicks } from './checks.ts';
 import { generatedRequest, hotRequest } from './generated-requests.ts';
 import { getRequest, type Kind, kinds, type PageOptions, putRequest, watched } from './pages.ts';
 import { isStored, sharedBrowser } from './projection.ts';
@@ -21,6 +22,7 @@ export const get = (user: string, uri = watched) => call(user, getRequest(user, 
 export const put = (user: string, kind: Kind, text: string, options?: PageOptions) =>
   call(user, putRequest(user, kind, text, options)) as Call;
 
+export const second: Event = { type: 'elapse', ticks: secondTicks };
 const eviction: Event = { type: 'input', node: 'proxy', input: { type: 'evict' } };
 
 /** A user mostly reads the watched page, and sometimes writes it, with another kind each time. */
@@ -59,7 +61,7 @@ function generatedCalls(world: World, user: string): readonly Event[] {
 }
 
 /** The users take turns, and with a setting each ends by reading the watched page. The proxy may evict a page. */
-export function anything(world: World): readonly Event[] {
+function requests(world: World): readonly Event[] {
   const free = freeClients(world, 10);
   const user = free[world.history.length % Math.max(1, free.length)];
   const evictions = isStored(world) ? [eviction] : [];
@@ -68,6 +70,12 @@ export function anything(world: World): readonly Event[] {
     return [get(user), ...evictions];
   const generated = generatedCalls(world, user);
   return generated.length > 0 ? generated : [...callsFor(world, user), ...evictions];
+}
+
+/** Caches set no timer for their ages, so in a run without a clock the workload passes time. */
+export function anything(world: World): readonly Event[] {
+  const events = requests(world);
+  return world.clock === undefined && events.length > 0 ? [...events, second] : events;
 }
 
 /** An endless load of all users at once. */
@@ -85,11 +93,12 @@ export function each(...events: readonly Call[]) {
     );
 }
 
-/** The workload, and the browser may evict the page at any time. */
-export const withEviction =
+/** The workload, and at any time the browser may evict the page or count a second. */
+export const withInputs =
   (workload: (world: World) => readonly Event[]) =>
   (world: World): readonly Event[] => [
     ...workload(world),
+    { type: 'input', node: sharedBrowser, input: { type: 'second' } },
     ...(isStored(world) ? [{ ...eviction, node: sharedBrowser } as Event] : []),
   ];
 

@@ -28,13 +28,6 @@ ForwardIfNeeded(u) ==
     /\ Ask(u, {u})
     /\ UNCHANGED <<pages, date, now, answers, stored, told, passed>>
 
-\* The clock of the code stands still while no age matters.
-TickInUse ==
-    /\ now < MaxNow
-    /\ open # {} \/ (\E r \in stored : IsUsable(r))
-    /\ now' = now + 1
-    /\ UNCHANGED <<pages, date, asked, open, answers, stored, told, passed>>
-
 \* The writes are over before the first second is.
 WriteEarly(kind) ==
     /\ date = 0

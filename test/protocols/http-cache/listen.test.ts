@@ -29,9 +29,10 @@ describe('with the bundled origin', async () => {
     });
     const date = Date.parse((await request('/dated')).headers.get('date') ?? '');
     expect(Math.abs(date - Date.now())).toBeLessThan(60_000);
-    const { cluster } = served;
-    const { effects } = cluster.served.program('proxy').start('proxy', [], new Map());
-    expect(effects).toContainEqual({ kind: 'setTimer', timer: 'second', ticks: 18 });
+    const proxy = served.cluster.served.program('proxy');
+    const { state } = proxy.start('proxy', [], new Map(), { monotonic: 0, wall: 0 });
+    const get = { method: 'GET', uri: '/dated', fields: [] };
+    expect(proxy.call?.(state, get, { monotonic: 100, wall: 0 })?.state.now).toBe(5);
   });
 
   test("no client of the listener keeps a user's private page", async () => {

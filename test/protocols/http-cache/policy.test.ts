@@ -7,6 +7,7 @@ import { httpCache } from '../../../impl/http-cache/http-cache.ts';
 import type { Request, Response } from '../../../impl/http-cache/message.ts';
 import { matches, mayStore, policyOf, varyOf } from '../../../impl/http-cache/policy.ts';
 import { requestedPart } from '../../../impl/http-cache/range.ts';
+import { emptyStore, withResponse } from '../../../impl/http-cache/store.ts';
 import {
   directivesOf,
   type Fields,
@@ -226,4 +227,19 @@ test.each([
 
 test.each(['capacity', 'timeoutTicks'])('%s must be positive', (name) => {
   expect(() => httpCache({ origin: 'o', clients: ['c'], capacity: 1, [name]: 0 })).toThrow(name);
+});
+
+test('a full store evicts the page that came first, even if it was renewed since', () => {
+  const response = control('max-age=60');
+  const stored = { response, born: 0, policy: policyOf(response, true) };
+  const kept = (...uris: readonly string[]) => {
+    const { pages } = uris.reduce(
+      (store, uri) => withResponse(store, { ...stored, request: { ...get(), uri } }, 2),
+      emptyStore,
+    );
+    return [...pages.keys()].sort();
+  };
+  expect(kept('b', 'a', 'c')).toEqual(['a', 'c']);
+  expect(kept('b', 'a', 'b', 'c')).toEqual(['a', 'c']);
+  expect(kept('b', 'a', 'c', 'b')).toEqual(['b', 'c']);
 });

@@ -59,10 +59,12 @@ export const stepProperties = [
     'a peer gets at most unansweredMax messages with deltas until it answers',
     (step) => sent(step, 'Delta').length > 0,
     (step) => {
-      const { before, after } = step;
+      const { before, after, event } = step;
+      const heard = event.type === 'deliver' ? event.message.source : undefined;
       const { unansweredMax } = after.options;
       const isCounted = ({ dest }: Message): boolean =>
-        unansweredBy(before, dest) < Math.min(unansweredBy(after, dest), unansweredMax);
+        (dest === heard ? 0 : unansweredBy(before, dest)) <
+        Math.min(unansweredBy(after, dest), unansweredMax);
       return !Number.isFinite(unansweredMax) || sent(step, 'Delta').every(isCounted);
     },
   ),

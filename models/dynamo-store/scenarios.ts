@@ -1,5 +1,5 @@
 /** Scripted runs of a replicated store: what quorums guarantee, and what goes wrong without each part of the protocol. */
-import { type Scenario, scenario } from 'lockstep/model';
+import { type Move, type Scenario, scenario } from 'lockstep/model';
 import { arrive, crash, hear, make, replace, settle, storeAt, summary, timer } from './moves.ts';
 import { get, put } from './workload.ts';
 
@@ -12,6 +12,12 @@ const onlyAtN2 = [
   ...hear('alice', 'n1', 'n2'),
   ...make('alice', 'n2'),
 ];
+
+/** A replica compares with one peer at a time, in any order. */
+const compareWithN2: Move = ({ network }) =>
+  network.inFlight.some(({ type, dest }) => type === 'Compare' && dest === 'n2')
+    ? []
+    : [timer('n1', 'compare')];
 
 export const scenarios: readonly Scenario[] = [
   scenario('Alice writes and Bob reads, with two of three replicas each')
@@ -43,7 +49,7 @@ export const scenarios: readonly Scenario[] = [
     .play(put('alice', null, strong), hear('alice', 'n1', 'n2'), make('alice', 'n2'))
     .play(storeAt('alice', 'n1'), get('carol'), hear('carol', 'n1', 'n2'))
     // n1 and n2 find that they have the same. The tombstone must stay, because n3 has not seen it.
-    .play(timer('n1', 'compare'), arrive('Compare n1 n2', 'Equal n2 n1'))
+    .play(compareWithN2, compareWithN2, arrive('Compare n1 n2', 'Equal n2 n1'))
     .play(settle, get('bob', strong), settle)
     .expect(summary, 'alice put ok, alice put ok, carol get nothing, bob get nothing'),
   scenario(

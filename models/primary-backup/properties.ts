@@ -11,7 +11,7 @@ import {
 } from 'lockstep/model';
 import type { Value } from '../../impl/lib/key-value.ts';
 import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
-import { lengthOf } from '../../impl/primary-backup/log.ts';
+import { endOf, lengthOf } from '../../impl/primary-backup/log.ts';
 import type { Entry, Message } from '../../impl/primary-backup/message.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import type { Serving } from '../../impl/primary-backup/serving.ts';
@@ -72,6 +72,13 @@ export const diskProperties: readonly StepProperty[] = [
 export const stepProperties: readonly StepProperty[] = [
   // A proposal follows the replies of its step, which do not depend on it.
   durableBeforeSent((step) => sent(step, 'Propose').length === 0),
+  stepProperty<Replica>(
+    'only the primary of a later epoch truncates a log',
+    (step) => received(step, 'Append') !== undefined && step.before.log !== step.after.log,
+    (step) =>
+      endOf(step.before.log).last !== received(step, 'Append')?.epoch ||
+      lengthOf(step.after.log) >= lengthOf(step.before.log),
+  ),
   stepProperty<Replica>(
     'a log retains at most logMax entries, and more only while they are unacknowledged',
     (step) =>

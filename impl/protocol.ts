@@ -205,6 +205,8 @@ export interface Protocol<P extends AnyProgram = AnyProgram> {
   readonly options?: ProtocolOptions;
   /** Whether handlers read their `now` argument. Only then is time a part of a node's simulated state. */
   readonly readsClock?: boolean;
+  /** False if no record or message holds a time that was read. The length of a tick may then change at a restart. */
+  readonly storesTimes?: boolean;
   /**
    * Why the client `node` must not be given this operation, or undefined if it is valid. The message names the cause and
    * any limit. The runtime asks before `Program.call`, so a refused operation has no effect. It takes any value and never

@@ -25,6 +25,7 @@ export function dnsResolution(options: Options): Protocol<DnsProgram> {
     nodes: [resolver, ...servers, ...stubs],
     clients: [...stubs, ...primaries],
     readsClock: true,
+    storesTimes: false,
     program(node) {
       if (node === resolver) return ofResolver;
       if (primaries.includes(node)) return ofPrimary;

@@ -55,6 +55,7 @@ export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram>
     nodes: [origin, ...(proxy === undefined ? [] : [proxy]), ...clients],
     clients,
     readsClock: true,
+    storesTimes: false,
     program(node) {
       if (node === origin) return ofOrigin;
       return node === proxy ? ofProxy : ofClient;

@@ -17,11 +17,12 @@ export interface OptionSources {
 /** A longer value is replaced by its hash, unless it is a growing list. */
 const valueLengthMax = 512;
 
-/** A program that reads the clock stores and sends times in ticks, so the clock's options are fixed too. */
+/** If a program stores or sends times in ticks, the clock's options are fixed too. */
 export function fixedOptionsOf(sources: OptionSources): FixedOptions {
   const { protocol, tickMillis = 10, wallOriginMillis = 0 } = sources;
   const { fixed = {}, growing = [] } = protocol.options ?? {};
-  const all = protocol.readsClock === true ? { ...fixed, tickMillis, wallOriginMillis } : fixed;
+  const { storesTimes = protocol.readsClock } = protocol;
+  const all = storesTimes === true ? { ...fixed, tickMillis, wallOriginMillis } : fixed;
   const entries = Object.entries(all).filter(([, value]) => typeof value !== 'function');
   return Object.fromEntries(
     entries.map(([name, value]) => {

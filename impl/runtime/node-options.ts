@@ -23,7 +23,7 @@ export interface Configuration {
   readonly listen?: Address | undefined;
   /** The same for all nodes; needed where one of them is on another machine. */
   readonly secret?: string;
-  /** The length of a tick in milliseconds. It is a fixed option if the protocol reads the clock. Default: 10. */
+  /** The length of a tick in milliseconds. It is a fixed option if the protocol stores times. Default: 10. */
   readonly tickMillis?: number;
   /** The origin of the wall clock, in milliseconds since 1970. It is fixed like `tickMillis`. Default: 0. */
   readonly wallOriginMillis?: number;

@@ -123,6 +123,7 @@ test.each(Object.entries(recorded))(
       expect(protocol.options).toBeDefined();
       const ours = fixedOptionsOf({ protocol });
       expect(optionChanges(options, ours, protocol.options?.growing)).toBeUndefined();
+      expect(ours.tickMillis).toBe(options.tickMillis);
     }
   },
 );

@@ -62,7 +62,7 @@ export const mapping = defineMapping({
 
   actions: {
     deliver: (context) => {
-      if (!isData(context.event.message)) return stutter;
+      if (!isData(context.event.message)) return due(context);
       const message = messageOf(context.event.message, settingOf(context.before).schema);
       return durably(context, ['Merge', context.node, message]);
     },

@@ -55,10 +55,11 @@ Stay ==
 
 Newest == [acked |-> Received, edge |-> Room]
 
+\* Only retransmission gets a segment through, and that ends with the sender.
 Fairness ==
     /\ WF_vars(Send) /\ WF_vars(Probe) /\ WF_vars(Resend)
     /\ WF_vars(Read)
-    /\ SF_vars(Receive(Received + 1))
+    /\ SF_vars("sender" \notin left /\ Receive(Received + 1))
     /\ SF_vars(Answer)
     /\ SF_vars(Learn(Newest))
 

@@ -48,18 +48,37 @@ function load(module: Parameters<Loader>[0], file: string, plain: Loader): void 
   if (text === undefined || !(isTypeScript || /^\s*(import|export)\b/m.test(text))) {
     return plain(module, file);
   }
-  const { code } = transform(text, {
-    transforms: isTypeScript ? ['typescript', 'imports'] : ['imports'],
-    disableESTransforms: true,
-    preserveDynamicImport: true,
-    filePath: file,
-  });
+  const code = toCommonJs(text, file, isTypeScript);
   const { href } = pathToFileURL(file);
   const meta = JSON.stringify({ url: href, filename: file, dirname: dirname(file) });
   module._compile(
     code.replace(/(?<![\w$.'"`])import\.meta\b/g, () => `(${meta})`),
     file,
   );
+}
+
+/**
+ * An ES module may declare the names that CommonJS provides, such as `__dirname`, so its code gets a scope of its own. The
+ * compiler's output uses two of them, `require` and `exports`. If the module declares one, its own uses are marked during the
+ * compilation, and the unmarked ones are then renamed.
+ */
+function toCommonJs(text: string, filePath: string, isTypeScript: boolean): string {
+  const mark = '_lockstepMark';
+  const declared = ['require', 'exports'].filter((name) =>
+    new RegExp(`\\b(const|let|function)\\s+${name}\\b`).test(text),
+  );
+  const suffixed = (source: string, suffix: string): string =>
+    source.replace(/\b(require|exports)\b/g, (name) =>
+      declared.includes(name) ? name + suffix : name,
+    );
+  const { code } = transform(suffixed(text.replace(/^#!/, '//'), mark), {
+    transforms: isTypeScript ? ['typescript', 'imports'] : ['imports'],
+    disableESTransforms: true,
+    preserveDynamicImport: true,
+    filePath,
+  });
+  const body = suffixed(code, '$cjs').replaceAll(mark, '');
+  return `((require$cjs, exports$cjs) => {${body}\n})(require, exports);`;
 }
 
 /** `./counter.js` in TypeScript means `./counter.ts`, where there is only that. */

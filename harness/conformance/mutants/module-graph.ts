@@ -103,7 +103,8 @@ function evaluator(
       'module',
       'require',
       stepName,
-      `${sources.get(file)}\n//# sourceURL=mutant/${file}`,
+      // In a scope of its own, the code may declare the name `module`.
+      `(() => {${sources.get(file)}\n})();\n//# sourceURL=mutant/${file}`,
     );
     body(module.exports, module, require, step);
     module.done = true;

@@ -40,6 +40,18 @@ test('a module can ask for its own address', () => {
   expect(load({ 'place.ts': text })).toMatchObject({ at: address, told: 'import.meta.url' });
 });
 
+test.each(['module', 'exports', 'require', '__dirname', '__filename'])(
+  'an ES module may declare %s',
+  (name) => {
+    const text = `#!/usr/bin/env node
+import { two } from './two.ts';
+const ${name} = '${name}';
+export const all = { ${name}, two }; // no line feed follows`;
+    const loaded = load({ 'one.ts': text, 'two.ts': 'export const two = 2;' });
+    expect(loaded).toMatchObject({ all: { [name]: name, two: 2 } });
+  },
+);
+
 test('an error is reported with its file and position', () => {
   expect(() => load({ 'wrong.ts': 'export const a =\n  ;' })).toThrow(/wrong\.ts.*\(2:3\)/);
 });

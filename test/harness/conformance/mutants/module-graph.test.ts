@@ -40,6 +40,11 @@ describe('a module graph', () => {
     expect(model.shared).toBe(token);
   });
 
+  it('lets a file declare the name module', async () => {
+    const text = 'const module = { watts: 4 }; export const bulb = module;';
+    expect(await load(new Map([['impl/lamp/bulb.ts', text]]))).toMatchObject({ watts: 8 });
+  });
+
   it('takes patched texts in place of those on disk, and forgets them', async () => {
     const patched = new Map([['impl/lamp/bulb.ts', 'export const bulb = { watts: 3 };']]);
     expect(await load(patched)).toMatchObject({ watts: 6 });

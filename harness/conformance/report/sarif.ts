@@ -60,7 +60,7 @@ function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly R
   };
   const { mutants: automatic = [], misjudged = [] } = mutants.automatic ?? {};
   return [
-    ...check.filter((each) => !isAsExpected(each)).map((each) => ofCheck(name, each)),
+    ...check.filter((each) => !isAsExpected(each)).map((each) => ofCheck(name, each, placeOf)),
     ...[replay, refine, drive, fuzz, mutants.automatic]
       .flatMap((part) => part?.failure ?? [])
       .map((failure) => ofFailure(name, failure, placeOf)),
@@ -86,15 +86,14 @@ function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly R
 
 const quoted = (name: string) => `'${name}'`;
 
-function ofCheck(name: string, result: CheckResult): Result {
+function ofCheck(name: string, result: CheckResult, placeOf: PlaceInModel): Result {
   const { config, differences, violated, at, flow = [], story, error } = result;
   const why = differences?.join('; ') ?? `violates ${violated ?? 'a property'}`;
-  const file = `specs/${name}/${result.module}.tla`;
   return {
     ruleId: 'check',
     level: 'error',
     message: messageOf(`${config}: ${why}`),
-    locations: [locationOf(at ?? { file, line: 1 })],
+    locations: [locationOf(at ?? placeOf(name, quoted(config)))],
     ...flowOf(
       flow.map(({ text, at: there }) => ({ text, places: there === undefined ? [] : [there] })),
     ),

@@ -12,6 +12,7 @@ import {
   filesBelow,
   grammarFiles,
   locateConfig,
+  locateModule,
   rootModuleOf,
   textOf,
 } from './files.ts';
@@ -32,7 +33,7 @@ import { loadGrammar } from './tla/syntax/grammar.ts';
  * const home: Home = { specs: 'lamp', sources: ['lamp/lamp.ts'], model: 'lamp/model.ts' };
  */
 export interface Home {
-  /** The folder with the .tla files. The .cfg files are in it, or in its subfolder `configs`. */
+  /** The folder with the .tla files, or with their `module-folders.json`. The .cfg files are beside them, or in `configs`. */
   readonly specs: string;
   /** Further folders in which modules are searched for. */
   readonly libraries?: readonly string[];
@@ -161,7 +162,10 @@ export function filesOf(home: Home, config: string): SpecificationFiles {
     throw new HomeError(`no module for ${file}: no prefix of its name is a .tla file beside it`);
   }
   const disk = fileResolver([specs, ...libraries]);
-  const resolver = { ...disk, read: (path: string) => texts?.get(path) ?? disk.read(path) };
+  const replaced = new Map(
+    [...(texts ?? [])].map(([path, module]) => [locateModule(path), module]),
+  );
+  const resolver = { ...disk, read: (path: string) => replaced.get(path) ?? disk.read(path) };
   return { resolver, specPath, config: { text, file }, ofConfig: (other) => filesOf(home, other) };
 }
 

@@ -6,7 +6,7 @@ import {
   type UsedDefinitions,
   usedDefinitions,
 } from './conformance/mutants/automatic/used-definitions.ts';
-import { filesBelow, filesIn, moduleHost, pathFrom, textOf } from './files.ts';
+import { filesBelow, moduleHost, modulesIn, pathFrom, textOf } from './files.ts';
 import { checkConfig, filesOf, type Home, loadFor } from './home.ts';
 import { HomeError } from './home-error.ts';
 
@@ -18,7 +18,7 @@ export function sourceFilesOf({ root = '.', sources = [], load }: Home) {
 
 /** Modules with bounds (`MC...`) are not mutated. Nor are those in other folders, which no configuration loads. */
 export function specSideOf(home: Home): SpecSide {
-  const paths = filesIn(home.specs, '.tla').filter((path) => !/\/MC[^/]*$/.test(path));
+  const paths = modulesIn(home.specs).filter((path) => !/\/MC[^/]*$/.test(path));
   const used = new Map<string, UsedDefinitions>();
   return {
     modules: new Map(paths.map((path) => [path, textOf(path) ?? ''])),

@@ -1,5 +1,5 @@
 /** Loads a specification from files, for model checking. */
-import { fileResolver, grammarFiles, locateConfig, readSource } from './files.ts';
+import { fileResolver, grammarFiles, locateConfig, locateModule, readSource } from './files.ts';
 import { loadSpecification, type Specification } from './tla/specification.ts';
 import { loadGrammar } from './tla/syntax/grammar.ts';
 
@@ -27,9 +27,10 @@ export async function openSpecification(
 ): Promise<Specification> {
   const { config = path.replace(/\.tla$/, '.cfg'), libraries = [] } = options;
   await loadGrammar(grammarFiles);
-  readSource(path);
+  const specPath = locateModule(path);
+  readSource(specPath);
   const file = locateConfig(config);
   const text = readSource(file);
   const resolver = fileResolver(libraries);
-  return loadSpecification({ resolver, specPath: path, config: { text, file } });
+  return loadSpecification({ resolver, specPath, config: { text, file } });
 }

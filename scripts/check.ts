@@ -10,6 +10,7 @@ import {
   withExpectation,
 } from '../harness/conformance/expectation.ts';
 import type { CheckResult } from '../harness/conformance/result.ts';
+import { moduleFolders } from '../harness/files.ts';
 import { ineffectiveFlags, workerCount } from './check/check-input.ts';
 import type { CheckOptions } from './check/check-options.ts';
 import { checkFileOrTool } from './check/check-tool.ts';
@@ -143,7 +144,9 @@ async function foldersOf(
         )
       : [file];
   const files = [...found, ...(config === undefined ? [] : [resolve(config)]), model ?? []].flat();
-  const folders = [...new Set([...files.map((path) => dirname(path)), ...library])];
+  const folders = [
+    ...new Set([...files.map((path) => dirname(path)), ...library].flatMap(moduleFolders)),
+  ];
   // A missing file may be created later, but only an existing folder can be watched.
   if (found.some((path) => existsSync(dirname(path)))) return folders.filter(existsSync);
   throw new CommandError(exitCodes.noInput, `there is no folder with ${argument}`);

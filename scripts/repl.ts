@@ -5,7 +5,7 @@
  */
 import { basename, dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { grammarFiles } from '../harness/files.ts';
+import { grammarFiles, locateModule } from '../harness/files.ts';
 import { compileProgram } from '../harness/tla/compile/program.ts';
 import { parseConfig } from '../harness/tla/config/config.ts';
 import type { ConfigValue } from '../harness/tla/config/entries.ts';
@@ -77,7 +77,7 @@ export class Repl {
 
   constructor(spec: string | undefined, options: ReplOptions = {}) {
     this.options = options;
-    this.input = spec === undefined ? undefined : inputOf(resolve(spec), options);
+    this.input = spec === undefined ? undefined : inputOf(locateModule(resolve(spec)), options);
     this.at = (options.state ?? 1) - 1;
     const loaded = this.load('TRUE');
     if (typeof loaded === 'string') throw new CommandError(exitCodes.parse, loaded);

@@ -9,7 +9,7 @@ import { type TlaInput, tlaObject } from '../../harness/conformance/tla-object.t
 import { readTrace } from '../../harness/conformance/trace/trace.ts';
 import { validate } from '../../harness/conformance/trace/validate.ts';
 import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
-import { readSource } from '../../harness/files.ts';
+import { locateModule, readSource } from '../../harness/files.ts';
 import { loadFor } from '../../harness/home.ts';
 import type { Spec, State } from '../../harness/tla/spec.ts';
 import { toPlain } from '../../harness/tla/values/convert.ts';
@@ -27,7 +27,7 @@ function inThisRealm(value: unknown): unknown {
 /** `file` is a module with a .cfg of the same name, or a .cfg. It may be a path or a `file:` URL. */
 function openSpec(file: string): Promise<Spec> {
   const path = file.startsWith('file:') ? fileURLToPath(file) : resolve(file);
-  readSource(path);
+  readSource(locateModule(path));
   return loadFor({ specs: dirname(path) }, basename(path).replace(/\.tla$/, '.cfg'));
 }
 

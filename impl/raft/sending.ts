@@ -1,7 +1,7 @@
 /**
  * The leader's flow control (Progress and Inflights in etcd-io/raft). A peer whose log matches gets pipelined entries, up to
  * a window. While the leader probes for the matching index or sends a snapshot, one message is in flight at a time. The
- * specification allows any schedule: see AppendEntries and InstallSnapshot in specs/raft/RaftReplication.tla.
+ * specification allows any schedule: see RaftReplication!AppendEntries and RaftSnapshots!InstallSnapshot.
  */
 import type { NodeId } from '../protocol.ts';
 import type { RaftEffect } from './message.ts';

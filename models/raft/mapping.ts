@@ -19,7 +19,7 @@ import type { Durable, Read } from '../../impl/raft/server.ts';
 import { abstraction, bodyOf, durableOn, nodeOf, plain, readOf, viewOf } from './abstraction.ts';
 import { inputsOf } from './instant-disk.ts';
 import { optionsOf } from './scopes.ts';
-import { compacted, survivors } from './survival.ts';
+import { compacted, survivors } from './survival-mapping.ts';
 
 export const mapping = defineMapping({
   module: 'Raft',

@@ -1,6 +1,6 @@
 /**
  * The scopes of refine. In each, any message that was sent may arrive at any time and any number of times, and any timer may
- * fire. The larger ones are bounded by the state constraints of specs/raft/MCRaftRefine.tla.
+ * fire. The larger ones are bounded by the state constraints of specs/raft/refinement/MCRaftRefine.tla.
  */
 import { call, callsOf, type Event, type RefineScopeDefinition, type World } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';

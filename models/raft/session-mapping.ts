@@ -1,4 +1,4 @@
-/** The mapping to specs/raft/Sessions.tla, which has the expiry of sessions. */
+/** The mapping to specs/raft/sessions/Sessions.tla, which has the expiry of sessions. */
 import {
   type ActionOf,
   defineSignature,

@@ -6,7 +6,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Expected } from '../../harness/conformance/expectation.ts';
 import type { Model } from '../../harness/conformance/model.ts';
-import { configBeside, configsIn, locateConfig } from '../../harness/files.ts';
+import { configBeside, configsIn, locateConfig, locateModule } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { locateSpecified, modelFile } from '../models/located-model.ts';
@@ -27,8 +27,8 @@ export interface TargetOptions {
 
 /** Resolves `Spec.tla`, or `Spec` if Spec.tla exists, as TLC does. */
 export function specFile(argument: string): string | undefined {
-  if (argument.endsWith('.tla')) return resolve(argument);
-  const file = resolve(`${argument}.tla`);
+  if (argument.endsWith('.tla')) return locateModule(resolve(argument));
+  const file = locateModule(resolve(`${argument}.tla`));
   return existsSync(file) ? file : undefined;
 }
 

@@ -3,7 +3,7 @@ import { dirname, resolve } from 'node:path';
 import { tlaObject } from '../../harness/conformance/tla-object.ts';
 import { type Vocabulary, vocabularies } from '../../harness/consistency/formats/vocabulary.ts';
 import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
-import { configBeside, textOf } from '../../harness/files.ts';
+import { configBeside, locateModule, textOf } from '../../harness/files.ts';
 import { describeDiagnostics } from '../../harness/tla/describe-diagnostics.ts';
 import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
 import { CommandError } from '../command/command-error.ts';
@@ -50,8 +50,8 @@ export function objectHint(): string {
 
 /** A TLA+ module as harness/conformance/tla-object.ts describes it, with the .cfg of its name if there is one. */
 async function tlaModule(file: string): Promise<AnyObject> {
-  const path = resolve(file);
-  readSpecText(file);
+  const path = locateModule(resolve(file));
+  readSpecText(locateModule(file));
   const config = configBeside(path);
   const text =
     config === undefined ? 'INIT Init NEXT Next CONSTANT Nil = Nil' : readSpecText(config);

@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
 import { filesBelow, textOf } from '../../harness/files.ts';
+import { foldersFile } from '../../harness/spec-layout.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { protocolNames, readText, root } from '../repository.ts';
@@ -17,7 +18,7 @@ export function bundledFiles(name: string): ReadonlyMap<string, string> {
     const message = `there is no bundled protocol ${JSON.stringify(name)}`;
     throw new CommandError(exitCodes.usage, message, `Protocols: ${names.join(', ')}.`);
   }
-  const specs = ['.tla', '.cfg']
+  const specs = ['.tla', '.cfg', foldersFile]
     .flatMap((ending) => filesBelow(join(root, 'specs', name), ending))
     .map((path) => [relative(root, path), readText(path)] as const);
   const code = withImports([`models/${name}/model.ts`], (file) => textOf(join(root, file)));

@@ -9,6 +9,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, dirname, join } from 'node:path';
 import type { OnProgress } from '../../harness/conformance/result.ts';
+import { moduleFolders } from '../../harness/files.ts';
 import { library } from '../repository.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
 import { countsIn, outcomeOf, queueIn, type TlcResult } from './outcome.ts';
@@ -60,7 +61,7 @@ export function classPath({ jar, jars = [] }: Pick<TlcOptions, 'jar' | 'jars'>):
 
 /** The JVM flags for any program in the jar. */
 export function jvmArguments(
-  options: Pick<TlcOptions, 'small' | 'libraries'>,
+  options: Pick<TlcOptions, 'spec' | 'small' | 'libraries'>,
   folder: string,
 ): readonly string[] {
   return [
@@ -76,8 +77,13 @@ export function jvmArguments(
   ];
 }
 
-function librariesOf({ libraries = [] }: Pick<TlcOptions, 'libraries'>): readonly string[] {
-  const folders = [...libraries, ...(existsSync(library) ? [library] : [])];
+function librariesOf({
+  spec,
+  libraries = [],
+}: Pick<TlcOptions, 'spec' | 'libraries'>): readonly string[] {
+  // TLC itself searches the folder of the specification.
+  const [, ...named] = [dirname(spec), ...libraries].flatMap(moduleFolders);
+  const folders = [...named, ...(existsSync(library) ? [library] : [])];
   return folders.length === 0 ? [] : [`-DTLA-Library=${folders.join(delimiter)}`];
 }
 

@@ -2,7 +2,7 @@
 import { basename, dirname, join } from 'node:path';
 import { specInScope } from '../../harness/conformance/mapping/constants.ts';
 import type { TraceHeader } from '../../harness/conformance/trace/header.ts';
-import { grammarFiles, locateConfig } from '../../harness/files.ts';
+import { grammarFiles, locateConfig, topFolder } from '../../harness/files.ts';
 import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
 import { loadSpec } from '../../harness/tla/engine.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
@@ -41,7 +41,7 @@ export async function findSpec(name: string, config: string | undefined): Promis
   if (file !== undefined)
     return {
       modelOf: async ({ protocol = '' }) =>
-        protocolNames().includes(protocol) && dirname(file) === specFolder(protocol)
+        protocolNames().includes(protocol) && topFolder(dirname(file)) === specFolder(protocol)
           ? locateModel(protocol)
           : undefined,
       load: (header) => loadFile(file, header, config),

@@ -154,6 +154,7 @@ export function textsOf(protocol: string, home: string): readonly string[] {
     ...[`specs/${protocol}`, 'specs/lib'].flatMap((folder) => [
       ...below(folder, '.tla'),
       ...below(folder, '.cfg'),
+      ...below(folder, '.json'),
     ]),
     ...below(`impl/${protocol}`, '.ts'),
     'package.json',

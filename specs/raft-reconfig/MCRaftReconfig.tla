@@ -11,7 +11,7 @@ NoRequest(s) == FALSE /\ UNCHANGED vars
 (***************************************************************************)
 (* For generated histories only. After a crash of its process, a server    *)
 (* may recover writes that it had not synced or acknowledged. Survive      *)
-(* accepts them if the invariants still hold. specs/raft/RaftCrash.tla     *)
+(* accepts them if the invariants still hold. Raft's module RaftCrash      *)
 (* describes them exactly.                                                 *)
 (***************************************************************************)
 AnyVoters == SUBSET Server \ {{}}

@@ -5,7 +5,7 @@ import { withImports } from '../../harness/conformance/mutants/imported-file.ts'
 import {
   configsIn,
   filesBelow,
-  filesIn,
+  modulesIn,
   pathFrom,
   rootModuleOf,
   textOf,
@@ -76,8 +76,8 @@ function sizeOf({ configs }: Model, name: string): Pick<ConfigData, 'states'> {
 
 /** The protocol's own modules, and those of the libraries that they name. */
 function modulesOf({ specs, libraries = [] }: Home): ReadonlySet<string> {
-  const shared = libraries.flatMap((folder) => filesIn(folder, '.tla')).reverse();
-  const own = filesIn(specs, '.tla');
+  const shared = libraries.flatMap(modulesIn).reverse();
+  const own = modulesIn(specs);
   const byName = new Map(
     [...shared, ...own].map((path) => [path.replace(/^.*[/\\]|\.tla$/g, ''), path]),
   );

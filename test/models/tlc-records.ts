@@ -7,10 +7,10 @@
  */
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { CheckResult } from '../../harness/conformance/result.ts';
-import { locateConfig } from '../../harness/files.ts';
+import { locateConfig, modulesIn } from '../../harness/files.ts';
 import { tokenize } from '../../harness/tla/config/tokens.ts';
 import { findModules } from '../../harness/tla/syntax/mask.ts';
 import { Source } from '../../harness/tla/syntax/source.ts';
@@ -85,11 +85,7 @@ function withoutComments(source: Source): string {
 /** A module reaches each one whose name is a word of its text, or of what it reaches: rather one too many. */
 export function hashOf(spec: string, config: string): string {
   const modules = new Map(
-    [library, dirname(spec)].flatMap((home) =>
-      readdirSync(home)
-        .filter((name) => name.endsWith('.tla'))
-        .map((name) => [basename(name, '.tla'), join(home, name)]),
-    ),
+    [library, dirname(spec)].flatMap(modulesIn).map((path) => [basename(path, '.tla'), path]),
   );
   const reached = new Set([spec]);
   const { tokens } = tokenize(sourceOf(config));

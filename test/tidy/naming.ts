@@ -1,11 +1,12 @@
 /**
  * One name in three places. `@spec Raft!BecomeLeader` over a function says that it is that action: the operator must be
- * in specs/<protocol>/Raft.tla, and lower-first is the whole naming rule. The other way round, every action of the
+ * in the protocol's Raft.tla, and lower-first is the whole naming rule. The other way round, every action of the
  * specification's Next must be somewhere: as such a tag, or in the mapping, if it is the environment's.
  */
+import { basename } from 'node:path';
 import { ts } from 'ts-morph';
 import { implementationLike } from './syntax.ts';
-import { actionsOfNext, definitionsOf } from './tla.ts';
+import { actionsOfNext, definitionsOf, withExtended } from './tla.ts';
 import { type Finding, lineAt, type Tree } from './tree.ts';
 
 interface Tag {
@@ -54,10 +55,18 @@ function nameOf(node: ts.Node): string | undefined {
   return node.declarationList.declarations[0]?.name.getText();
 }
 
+/** The paths of a protocol's modules, by name. */
+function modulesOf(tree: Tree, protocol: string): ReadonlyMap<string, string> {
+  const own = [...tree.keys()].filter(
+    (path) => path.startsWith(`specs/${protocol}/`) && path.endsWith('.tla'),
+  );
+  return new Map(own.map((path) => [basename(path, '.tla'), path]));
+}
+
 export function specTags(tree: Tree): readonly Finding[] {
   return tagsOf(tree).flatMap((tag) => {
     const { path, line, protocol, module, action, name } = tag;
-    const file = `specs/${protocol}/${module}.tla`;
+    const file = modulesOf(tree, protocol).get(module) ?? `specs/${protocol}/${module}.tla`;
     const spec = tree.get(file);
     const expected = action.charAt(0).toLowerCase() + action.slice(1);
     if (spec === undefined) return [{ path, line, message: `there is no ${file}` }];
@@ -73,22 +82,25 @@ export function specTags(tree: Tree): readonly Finding[] {
 
 export function actionsRealised(tree: Tree): readonly Finding[] {
   const tags = tagsOf(tree);
-  const modules = new Map(tags.map(({ protocol, module }) => [`${protocol}/${module}`, protocol]));
-  return [...modules].flatMap(([name, protocol]) => {
-    const path = `specs/${name}.tla`;
-    const text = tree.get(path);
-    if (text === undefined) return [];
+  return [...new Set(tags.map(({ protocol }) => protocol))].flatMap((protocol) => {
+    const modules = modulesOf(tree, protocol);
+    const textOf = (module: string) => tree.get(modules.get(module) ?? '') ?? '';
     const mapping = [...tree]
       .filter(([file]) => file.startsWith(`models/${protocol}/`) && file.includes('mapping'))
       .map(([, source]) => source)
       .join('\n');
-    const tagged = tags.filter((tag) => `${tag.protocol}/${tag.module}` === name);
-    return actionsOfNext(text)
-      .filter((action) => !tagged.some((tag) => tag.action === action))
-      .filter((action) => !new RegExp(`['"\`]${action}['"\`]`).test(mapping))
-      .map((action) => ({
-        path,
-        message: `${action} has no function in impl/${protocol} and is not in models/${protocol}/mapping.ts`,
-      }));
+    return [...modules].flatMap(([module, path]) => {
+      if (!/^Next\s*==/m.test(textOf(module))) return [];
+      const parts = withExtended(module, textOf);
+      const tagged = tags.filter((tag) => tag.protocol === protocol && parts.has(tag.module));
+      if (tagged.length === 0) return [];
+      return actionsOfNext([...parts].map(textOf).join('\n'))
+        .filter((action) => !tagged.some((tag) => tag.action === action))
+        .filter((action) => !new RegExp(`['"\`]${action}['"\`]`).test(mapping))
+        .map((action) => ({
+          path,
+          message: `${action} has no function in impl/${protocol} and is not in models/${protocol}/mapping.ts`,
+        }));
+    });
   });
 }

@@ -38,7 +38,7 @@ export function withoutComments(text: string): string {
 export function definitionsOf(text: string): ReadonlyMap<string, Definition> {
   const clean = withoutComments(text);
   const heads = [
-    ...clean.matchAll(/^[ \t]*(?:LOCAL[ \t]+)?(\w+)(?:\([^)\n]*\)|\[[^\]\n]*\])?[ \t]*==/gm),
+    ...clean.matchAll(/^(?:LOCAL[ \t]+)?(\w+)(?:\([^)\n]*\)|\[[^\]\n]*\])?[ \t]*==/gm),
   ];
   return new Map(
     heads.map((head, i) => {
@@ -49,10 +49,23 @@ export function definitionsOf(text: string): ReadonlyMap<string, Definition> {
   );
 }
 
+/** A module, and all that it extends. */
+export function withExtended(
+  root: string,
+  textOf: (module: string) => string,
+): ReadonlySet<string> {
+  const modules = new Set([root]);
+  for (const module of modules) {
+    const [, names = ''] = /^EXTENDS\s+(\w+(?:,\s*\w+)*)/m.exec(textOf(module)) ?? [];
+    for (const name of namesIn(names)) modules.add(name);
+  }
+  return modules;
+}
+
 /**
- * The named actions of the next-state relation. A definition that only chooses between others (no conjunction, no prime
- * of its own) is looked into; the first one on the way that does more is the action. A step that leaves everything as it
- * is (`UNCHANGED vars` and nothing else) is TLC's way to say that a run may end, and no action.
+ * The named actions of the next-state relation. A definition that only chooses between others (a disjunction without a
+ * prime of its own) is looked into; the first one on the way that does more is the action. A step that changes nothing
+ * (`UNCHANGED vars` and nothing else) is TLC's way to say that a run may end, and no action.
  */
 export function actionsOfNext(text: string, next = 'Next'): readonly string[] {
   const definitions = definitionsOf(text);
@@ -71,7 +84,7 @@ export function actionsOfNext(text: string, next = 'Next'): readonly string[] {
 }
 
 function isChoice(body: string): boolean {
-  return !/\/\\|'|UNCHANGED/.test(body);
+  return !/'|UNCHANGED/.test(body) && (/^\s*\\\//.test(body) || !body.includes('/\\'));
 }
 
 function onlyRests(body: string): boolean {

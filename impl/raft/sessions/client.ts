@@ -1,6 +1,6 @@
 /**
  * A client sends one numbered request at a time, and retries it at one server after another. If it gives up, a command may
- * or may not take effect, so the outcome is `info`; an unanswered read fails. The actions are those of specs/raft/Raft.tla.
+ * or may not take effect, so the outcome is `info`; an unanswered read fails. The actions are those of RaftClients.tla.
  */
 
 import type { BlockTaken } from '../../lib/client/request-numbers.ts';
@@ -36,14 +36,14 @@ export interface ClientInputs {
 
 type ClientStep = Step<Client, RaftEffect> | undefined;
 
-/** @spec Raft!Invoke */
+/** @spec RaftClients!Invoke */
 export function invoke(client: Client, { operation, rules }: ClientInputs['Invoke']): ClientStep {
   if (client.open !== undefined) return undefined;
   return beginRequest(client, { operation }, rules);
 }
 
 /** The first answer counts; a request may have been answered twice.
- *  @spec Raft!ReceiveResponse */
+ *  @spec RaftClients!ReceiveResponse */
 export function receiveResponse(
   client: Client,
   { message, stateMachine }: ClientInputs['ReceiveResponse'],
@@ -55,7 +55,7 @@ export function receiveResponse(
   return ended(client, outcome ?? { type: 'ok', output: message.answer });
 }
 
-/** @spec Raft!Abandon */
+/** @spec RaftClients!Abandon */
 export function abandon(
   client: Client,
   { reason, stateMachine }: ClientInputs['Abandon'],

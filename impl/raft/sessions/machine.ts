@@ -5,7 +5,7 @@
  *
  * A late copy of an executed command must not open a new session. So a command opens one only if its client already knew
  * (`opened`) the last index at which an expired session was used (`ended`). This replaces the thesis's RegisterClient entry.
- * See specs/raft/Sessions.tla.
+ * See specs/raft/sessions/Sessions.tla.
  */
 
 import { isNewRequest, type RequestTable } from '../../lib/client/request-table.ts';

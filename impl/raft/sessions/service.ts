@@ -1,6 +1,6 @@
 /**
  * Client requests: commands go through the log and are executed at most once (thesis, section 6.3). Reads use ReadIndex
- * (section 6.4), and need no entry. Each tagged function is the action of specs/raft/Raft.tla of its name.
+ * (section 6.4), and need no entry. Each tagged function is the action of RaftClients.tla of its name.
  */
 import { send } from '../../lib/effects.ts';
 import type { Actions } from '../../protocol.ts';
@@ -33,7 +33,7 @@ export interface ServiceInputs {
 
 /**
  * The log may hold a command twice. The client's session ensures that it is executed once.
- * @spec Raft!ClientRequest
+ * @spec RaftClients!ClientRequest
  */
 export function clientRequest(
   server: Server,
@@ -69,7 +69,7 @@ function withLimit(
 
 /**
  * The command was already executed, and the session has its response.
- * @spec Raft!RepeatAnswer
+ * @spec RaftClients!RepeatAnswer
  */
 export function repeatAnswer(
   server: Server,
@@ -90,7 +90,7 @@ function respond({ self }: Server, request: Request, given: Opaque): RaftEffect 
 }
 
 /** The next committed entry. The leader answers the client, if this is still the client's last command.
- *  @spec Raft!Apply */
+ *  @spec RaftClients!Apply */
 export function apply(
   server: Server,
   { sessionsMax, stateMachine }: ServiceInputs['Apply'],
@@ -121,7 +121,7 @@ export function expire(server: Server, { client: dest, number }: Request): RaftE
 /**
  * The leader records its commit index, and then has a quorum confirm its leadership. It knows the commit index only after an
  * entry of its own term has committed.
- * @spec Raft!ReadRequest
+ * @spec RaftClients!ReadRequest
  */
 export function readRequest(
   server: Server,
@@ -158,7 +158,7 @@ export function deferRead(
 
 /**
  * Answers a confirmed read once the state machine has reached the read index.
- * @spec Raft!AnswerRead
+ * @spec RaftClients!AnswerRead
  */
 export function answerRead(
   server: Server,

@@ -51,7 +51,7 @@ export interface SnapshotInputs {
 
 /**
  * The snapshot is already durable. The entries that it covers leave the log.
- * @spec RaftReplication!TakeSnapshot
+ * @spec RaftSnapshots!TakeSnapshot
  */
 export function takeSnapshot(
   server: Server,
@@ -65,7 +65,7 @@ export function takeSnapshot(
 
 /**
  * Sends the last chunk, if it is the next one. See `sendChunk` for the others.
- * @spec RaftReplication!InstallSnapshot
+ * @spec RaftSnapshots!InstallSnapshot
  */
 export function installSnapshot(
   server: Server,
@@ -177,7 +177,7 @@ export function isWanted(server: Server, message: InstallSnapshotRequest): boole
 
 /**
  * Entries after the snapshot are retained if the log has the snapshot's last entry.
- * @spec RaftReplication!HandleInstallSnapshotRequest
+ * @spec RaftSnapshots!HandleInstallSnapshotRequest
  */
 export function handleInstallSnapshotRequest(
   server: Server,
@@ -215,7 +215,7 @@ export function logBehind(server: Server, { index, term }: Snapshot): Server['lo
   return matches(server, index, term) ? entriesFrom(server, index + 1, lastIndex(server)) : [];
 }
 
-/** @spec RaftReplication!HandleInstallSnapshotResponse */
+/** @spec RaftSnapshots!HandleInstallSnapshotResponse */
 export function handleInstallSnapshotResponse(
   server: Server,
   { message }: SnapshotInputs['HandleInstallSnapshotResponse'],

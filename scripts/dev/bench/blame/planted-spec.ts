@@ -4,7 +4,7 @@
  */
 import { cpSync, existsSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { configsIn, locateConfig, rootModuleOf } from '../../../../harness/files.ts';
+import { configsIn, locateConfig, locateModule, rootModuleOf } from '../../../../harness/files.ts';
 import type { LocatedModel } from '../../../models/located-model.ts';
 import { readSpecText } from '../../../repository.ts';
 
@@ -67,7 +67,7 @@ function rootOf(folder: string, config: string): string {
 function withExtended(path: string, folder: string): string {
   const text = readSpecText(path);
   const [, names = ''] = /^\s*EXTENDS\s+(\w+(?:\s*,\s*\w+)*)/m.exec(text) ?? [];
-  const paths = names.split(/\s*,\s*/).map((name) => `${folder}/${name}.tla`);
+  const paths = names.split(/\s*,\s*/).map((name) => locateModule(`${folder}/${name}.tla`));
   return [text, ...paths.filter(existsSync).map((other) => withExtended(other, folder))].join('\n');
 }
 

@@ -6,7 +6,7 @@
 (* writes to a server that is down. Its role is lost by then, so they      *)
 (* allow for any role.                                                     *)
 (***************************************************************************)
-EXTENDS RaftReplication
+EXTENDS RaftSnapshots
 
 Crash(s) ==
   /\ s \in Crashable

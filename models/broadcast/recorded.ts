@@ -17,7 +17,7 @@ export const recorded = {
   },
   costs: {
     "messagesPerOperationWithFault": 21.6,
-    "bytesPerOperation": 2280,
+    "bytesPerOperation": 3550,
     "bytesPerOperationWithFault": 2370,
     "messagesPerTickInOutage": 2.72,
   },

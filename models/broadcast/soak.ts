@@ -1,6 +1,7 @@
 /** The soak: all nodes broadcast all the time. Some runs add gossip, applications that poll, or the removal of a further node. */
 import {
   defineSoak,
+  type Event,
   type NodeId,
   nodeNames,
   type SoakClientView,
@@ -17,7 +18,7 @@ import { remove } from './workload.ts';
 interface Setting {
   readonly size: number;
   readonly window: number;
-  /** Whether the group has one more node, which is removed. */
+  /** Whether the group has one more node, which broadcasts until it is removed amid the faults. */
   readonly removes?: boolean;
   /** Whether every second call is a poll. Then the messages are large during the transient faults. */
   readonly polls?: boolean;
@@ -68,10 +69,22 @@ function load(view: SoakClientView<Setting, Processed>): Operation {
   return { type: 'broadcast', value: isLarge ? largeValue : `v${sequence}` };
 }
 
+/** Once one node knows of the removal, every other is told as soon as it is up. */
+function removals({ setting, state, phase, random }: SoakView<Setting>): readonly Event[] {
+  if (!setting.removes) return [];
+  const members = nodesOf(setting).flatMap((node) => state<Member>(node) ?? []);
+  const unaware = members.filter((member) => !isRemoved(member, retired));
+  const begins = phase === 'transient faults' ? random.chance(0.2) : phase === 'recovery';
+  return begins || unaware.length < members.length
+    ? unaware.map(({ self }) => remove(self, retired))
+    : [];
+}
+
 /** Every node relays a message to every other, or to `fanout` of them and one more in a repair. Each copy is acknowledged. */
 function messagesPerOperation(setting: Setting): number {
-  const { size, fanout, polls } = setting;
-  const copies = nodesOf(setting).length * (fanout === undefined ? size - 1 : fanout + 1);
+  const { fanout, polls } = setting;
+  const nodes = nodesOf(setting).length;
+  const copies = nodes * (fanout === undefined ? nodes - 1 : fanout + 1);
   return (2 * copies) / (polls ? 2 : 1);
 }
 
@@ -90,21 +103,16 @@ export const soak = defineSoak({
     const gossip = fanout && ({ fanout, kind: 'reliable', order: 'fifo' } as const);
     // Without polls, the inbox reaches this size in the first calm phase.
     const group = { nodes: nodesOf(setting), window, inboxMax: 16, ...(gossip || {}) };
-    return { ...broadcastGroup(group), clients: sendersOf(setting) };
+    return broadcastGroup(group);
   },
   servers: sendersOf,
   load,
   thinkTicks: [thinkTicks / 2, thinkTicks],
-  operator: ({ setting, state, phase }) =>
-    nodesOf(setting).flatMap((node) => {
-      const member = state<Member>(node);
-      const isDue = setting.removes && phase !== 'start-up' && member !== undefined;
-      return isDue && !isRemoved(member, retired) ? [remove(node, retired)] : [];
-    }),
+  operator: removals,
   // Refusing a call while the window or the inbox is full is the specified service. The checks say for how long.
   isSuccess: (outcome) =>
     outcome.type === 'ok' ||
-    (outcome.type === 'fail' && /catch up|poll first/.test(outcome.reason)),
+    (outcome.type === 'fail' && /catch up|poll first|removed/.test(outcome.reason)),
   survives: ['minority down', 'outbound partition', 'one link cut'],
   recoversFrom: ['network outage'],
   runs: 9,

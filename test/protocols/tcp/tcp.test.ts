@@ -1,9 +1,10 @@
-/** Options, ports, and the arithmetic of sequence numbers against integers of any size. */
+/** Options, ports, fairness, and the arithmetic of sequence numbers against integers of any size. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { distance, laterOf, plus } from '../../../impl/tcp/segment.ts';
 import { tcp } from '../../../impl/tcp/tcp.ts';
 import { setting, three } from '../../../models/tcp/scopes.ts';
+import { lockstep } from '../../cli/command.ts';
 import { expectRefusedOptions } from '../refused-options.ts';
 
 const wrapped = (position: bigint): number => Number(BigInt.asIntN(32, position));
@@ -17,6 +18,16 @@ test('positions in a stream of any length keep their order, if they are less tha
     expect([laterOf(from, to), laterOf(to, from)]).toEqual([to, to]);
   };
   fc.assert(fc.property(fc.bigInt(0n, 2n ** 40n), lengths, holds), { seed: 9293 });
+});
+
+test('bytes need not arrive after their sender has crashed and reset the connection', async () => {
+  const { stdout } = await lockstep([
+    'replay',
+    'tcp',
+    '--file',
+    'test/protocols/tcp/sender-gone.json',
+  ]);
+  expect(stdout).toMatch(/^10 events\n.*\[ok\]/s);
 });
 
 test('invalid options are refused', () => {

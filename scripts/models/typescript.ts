@@ -5,7 +5,8 @@
 import { existsSync } from 'node:fs';
 import Module, { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { resolve as resolveImport } from 'import-meta-resolve';
 import { transform } from 'sucrase';
 import { readSource } from '../../harness/files.ts';
 
@@ -28,8 +29,17 @@ export function requireTypeScript(specifier: string, from: string | URL): unknow
   const { _resolveFilename: original } = node;
   const loaders = kinds.map((kind) => [kind, node._extensions[kind]] as const);
   const plain = node._extensions['.js'] as Loader;
-  node._resolveFilename = (request, parent, ...rest) =>
-    original(sourceOf(request, parent?.filename) ?? request, parent, ...rest);
+  node._resolveFilename = (request, parent, ...rest) => {
+    const importer = parent?.filename;
+    try {
+      return original(sourceOf(request, importer) ?? request, parent, ...rest);
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (code !== 'ERR_PACKAGE_PATH_NOT_EXPORTED' || !importer || isPackage(importer)) throw error;
+      // The user wrote `import`, and a package may have exports for that condition alone.
+      return fileURLToPath(resolveImport(request, pathToFileURL(importer).href));
+    }
+  };
   for (const kind of kinds) node._extensions[kind] = (module, file) => load(module, file, plain);
   try {
     return createRequire(from)(specifier);

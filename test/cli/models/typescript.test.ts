@@ -1,8 +1,8 @@
 /** Modules of a user's own are loaded as they write them, in whatever kind of project they are. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { requireTypeScript } from '../../../scripts/models/typescript.ts';
 
@@ -11,7 +11,10 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function load(files: Readonly<Record<string, string>>): unknown {
   const home = mkdtempSync(join(folder, 'project-'));
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(home, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(home, name)), { recursive: true });
+    writeFileSync(join(home, name), text);
+  }
   const [first = ''] = Object.keys(files);
   return requireTypeScript(join(home, first), join(home, first));
 }
@@ -51,6 +54,16 @@ export const all = { ${name}, two }; // no line feed follows`;
     expect(loaded).toMatchObject({ all: { [name]: name, two: 2 } });
   },
 );
+
+test('a package that exports only for import is loaded, but not its private files', () => {
+  const importing = (specifier: string) => ({
+    'one.ts': `import one, { two } from '${specifier}';\nexport const all = [one, two];`,
+    'node_modules/numbers/package.json': '{"type":"module","exports":{"import":"./main.js"}}',
+    'node_modules/numbers/main.js': 'export default 1;\nexport const two = 2;',
+  });
+  expect(load(importing('numbers'))).toMatchObject({ all: [1, 2] });
+  expect(() => load(importing('numbers/main.js'))).toThrow('is not defined by "exports"');
+});
 
 test('an error is reported with its file and position', () => {
   expect(() => load({ 'wrong.ts': 'export const a =\n  ;' })).toThrow(/wrong\.ts.*\(2:3\)/);

@@ -11,8 +11,8 @@
 (* sessions/RaftClients.                                                   *)
 (*                                                                         *)
 (* Not modelled: time. Other modules have session expiry (Sessions),       *)
-(* snapshot chunks (SnapshotTransfer) and membership changes (specs/raft-  *)
-(* reconfig).                                                              *)
+(* snapshot chunks (SnapshotTransfer) and membership changes               *)
+(* (specs/raft-reconfig).                                                  *)
 (***************************************************************************)
 EXTENDS RaftElection, RaftReplication, RaftSnapshots, RaftCrash, RaftClients
 

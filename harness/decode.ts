@@ -3,7 +3,7 @@
  * else is rejected at its first invalid byte. Bytes are never replaced, because two different names must not become
  * equal.
  */
-import { InputError } from './home-error.ts';
+import { InputError } from './project-file-error.ts';
 import { placeIn } from './text-place.ts';
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';

@@ -1,12 +1,13 @@
 /** The part `fuzz` of a verification: the search of `lockstep fuzz --jobs 1`, for a fixed number of events. */
-import { defineModel } from './conformance/define-model.ts';
-import { fuzz, seedOfProcess } from './conformance/fuzz/fuzz.ts';
-import type { FuzzResult } from './conformance/fuzz/fuzz-result.ts';
+
+import { fuzz, seedOfProcess } from './conformance/checks/fuzz.ts';
 import { FuzzTally } from './conformance/fuzz/tally.ts';
-import type { Model } from './conformance/model.ts';
-import { defaultSeed } from './conformance/replay/replay.ts';
-import { type Home, loadFor, reportOptionsOf } from './home.ts';
+import { defineModel } from './conformance/model/define-model.ts';
+import type { Model } from './conformance/model/model.ts';
+import type { FuzzResult } from './conformance/result/fuzz-result.ts';
+import { defaultSeed } from './conformance/run/rounds.ts';
 import type { RandomOptions } from './parts.ts';
+import { loadFor, type ProjectPaths, reportOptionsOf } from './project-paths.ts';
 
 export const fuzzEvents = 10_000;
 
@@ -17,12 +18,12 @@ interface FuzzModelOptions extends Pick<RandomOptions, 'seed' | 'onProgress' | '
 /** Throws what `replayModel` throws. */
 export async function fuzzModel(
   given: Model,
-  home: Home,
+  project: ProjectPaths,
   { seed = defaultSeed, events = fuzzEvents, onProgress, investigation }: FuzzModelOptions = {},
 ): Promise<FuzzResult> {
   const model = defineModel(given);
-  const round = await fuzz(model, await loadFor(home, model.replay.config), {
-    ...reportOptionsOf(home),
+  const round = await fuzz(model, await loadFor(project, model.replay.config), {
+    ...reportOptionsOf(project),
     seed: seedOfProcess(seed, 0),
     events,
     investigation,

@@ -15,7 +15,7 @@ export interface OpenOptions {
  *
  * @param path The root module, such as `specs/Lamp.tla`.
  * @param options The configuration file and the library folders.
- * @throws HomeError if a file is missing or unreadable.
+ * @throws ProjectFileError if a file is missing or unreadable.
  * @throws DiagnosticError with all errors in the modules and the configuration.
  * @example
  * const specification = await openSpecification('specs/Lamp.tla');

@@ -1,6 +1,7 @@
 /** Parses the files that say where a specification's modules and configurations are. */
-import { InputError } from './home-error.ts';
+
 import { JsonError, parseJson } from './json.ts';
+import { InputError } from './project-file-error.ts';
 
 type Table = Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>> | null;
 

@@ -8,8 +8,8 @@ import {
   isAsExpected,
   verdictOfChecks,
   withExpectation,
-} from '../harness/conformance/expectation.ts';
-import type { CheckResult } from '../harness/conformance/result.ts';
+} from '../harness/conformance/result/expectation.ts';
+import type { CheckResult } from '../harness/conformance/result/result.ts';
 import { moduleFolders } from '../harness/files.ts';
 import { ineffectiveFlags, workerCount } from './check/check-input.ts';
 import type { CheckOptions } from './check/check-options.ts';

@@ -1,7 +1,7 @@
 /** `lockstep fuzz`: searches on all cores for a failing run of a protocol, and reports it as replay does. */
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
-import type { FuzzResult } from '../harness/conformance/fuzz/fuzz-result.ts';
+import type { FuzzResult } from '../harness/conformance/result/fuzz-result.ts';
 import { exitCodeOf } from './command/exit-codes.ts';
 import { bracket, plain, plural, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';

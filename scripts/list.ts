@@ -26,10 +26,10 @@ export async function list({ json }: { readonly json?: boolean }): Promise<numbe
 }
 
 async function describe(name: string): Promise<ListedProtocol> {
-  const { topic, book = [], home } = await locateModel(name);
+  const { topic, book = [], project } = await locateModel(name);
   // A local model hides a bundled one of the same name.
-  const bundled = resolve(home.specs) === specFolder(name);
-  return { name, ...(topic === undefined ? {} : { topic }), book, specs: home.specs, bundled };
+  const bundled = resolve(project.specs) === specFolder(name);
+  return { name, ...(topic === undefined ? {} : { topic }), book, specs: project.specs, bundled };
 }
 
 function listTable(protocols: readonly ListedProtocol[]): string {

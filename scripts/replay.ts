@@ -2,13 +2,14 @@
  * `lockstep replay`: checks random histories of a protocol against its specification, or replays
  * one event list.
  */
-import { type LeftOut, leftOut } from '../harness/conformance/replay/left-out-events.ts';
-import { variationLines } from '../harness/conformance/replay/variation.ts';
+
+import { lacksClock, startClock } from '../harness/conformance/model/timed/clock-scope.ts';
 import { mermaid } from '../harness/conformance/report/mermaid.ts';
-import type { Scene } from '../harness/conformance/report/scene.ts';
 import { spaceTime } from '../harness/conformance/report/space-time.ts';
-import type { Failure, Verdict } from '../harness/conformance/result.ts';
-import { lacksClock, startClock } from '../harness/conformance/timed/clock-scope.ts';
+import type { Failure, Verdict } from '../harness/conformance/result/result.ts';
+import type { Scene } from '../harness/conformance/result/scene.ts';
+import { type LeftOut, leftOut } from '../harness/conformance/run/left-out-events.ts';
+import { variationLines } from '../harness/conformance/run/variation.ts';
 import type { Event } from '../harness/simulation/event.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';

@@ -36,11 +36,11 @@ import { kindsOf, wordsOf } from './cluster/operation-arguments.ts';
 import { answerIn, examplesIn } from './cluster/requests.ts';
 import { restarter } from './cluster/restart.ts';
 import {
-  doing,
   growsFrom,
   hasFixedSize,
   neverCrashes,
   protocolToRun,
+  statusLine,
 } from './cluster/run-scope.ts';
 import { lostNodes, refuseOtherOptions, storedNodes } from './cluster/stored-nodes.ts';
 import { CommandError } from './command/command-error.ts';
@@ -239,7 +239,7 @@ function statusPrinter(cluster: Cluster, data: string | undefined): (world: Worl
   return (world) => {
     for (const [node, { up, state }] of world.nodes) {
       if (!up || state === undefined) continue;
-      const now = `${doing(model, state)} (process ${members.get(node)?.pid})`;
+      const now = `${statusLine(model, state)} (process ${members.get(node)?.pid})`;
       if (printed.get(node) === now) continue;
       print(`${plain(node)}: ${plain(now)}`);
       printed.set(node, now);

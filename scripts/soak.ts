@@ -1,8 +1,8 @@
 /** `lockstep soak`: long simulated runs under steady load and lasting faults, checked against the model's bounds. */
 
-import { costTolerances } from '../harness/conformance/recorded.ts';
-import type { SoakOptions } from '../harness/conformance/soak/soak.ts';
-import type { SoakResult } from '../harness/conformance/soak/soak-result.ts';
+import type { SoakOptions } from '../harness/conformance/checks/soak.ts';
+import { costTolerances } from '../harness/conformance/model/recorded.ts';
+import type { SoakResult } from '../harness/conformance/result/soak-result.ts';
 import { exitCodeOf } from './command/exit-codes.ts';
 import { printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';

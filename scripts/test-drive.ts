@@ -4,7 +4,7 @@
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Verdict, worst } from '../harness/conformance/result.ts';
+import { type Verdict, worst } from '../harness/conformance/result/result.ts';
 import type { NodeId } from '../impl/protocol.ts';
 import { Cluster } from './cluster/cluster.ts';
 import type { FaultCounts } from './cluster/network-faults.ts';
@@ -53,8 +53,8 @@ export async function testDrive(word: string, options: TestDriveOptions): Promis
   const disks = { keepsRecords: true, hasFaultyDisks: true };
   const cluster = new Cluster(model, { tickMillis, ...disks, keepsJournal, onEnd });
   const rounds: Round[] = [];
-  const home = join(outFolder('test-drive'), fileNameOf(word));
-  rmSync(home, { recursive: true, force: true });
+  const project = join(outFolder('test-drive'), fileNameOf(word));
+  rmSync(project, { recursive: true, force: true });
   const drive = async (): Promise<void> => {
     const until = (): readonly [number, number] => {
       begin ??= performance.now();
@@ -65,7 +65,7 @@ export async function testDrive(word: string, options: TestDriveOptions): Promis
     };
     do {
       nemesis = createNemesis();
-      const folder = join(home, `round-${rounds.length + 1}`);
+      const folder = join(project, `round-${rounds.length + 1}`);
       rounds.push(await driveRound(cluster, nemesis, { folder, until }));
     } while (performance.now() < until()[0] && rounds.at(-1)?.verdict !== 'violation');
   };
@@ -152,6 +152,6 @@ function printResult(model: LocatedModel, result: Result, json: boolean | undefi
 }
 
 /** The file of the model, for `judge`. */
-function modelPath({ home }: LocatedModel): string {
-  return shortPath(join(home.root ?? root, home.model ?? 'model.ts'));
+function modelPath({ project }: LocatedModel): string {
+  return shortPath(join(project.root ?? root, project.model ?? 'model.ts'));
 }

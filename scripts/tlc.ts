@@ -5,8 +5,8 @@
  */
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
-import { isAsExpected, withExpectation } from '../harness/conformance/expectation.ts';
-import type { CheckResult } from '../harness/conformance/result.ts';
+import { isAsExpected, withExpectation } from '../harness/conformance/result/expectation.ts';
+import type { CheckResult } from '../harness/conformance/result/result.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOfCheck, exitCodes, verdictOf } from './command/exit-codes.ts';
 import {

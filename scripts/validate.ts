@@ -1,12 +1,13 @@
 /** `lockstep validate`: checks that a trace, or the logs of a service, is a behaviour of a specification. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { OpenedTrace } from '../harness/conformance/logs/stored-trace.ts';
-import type { OnProgress, ValidateResult } from '../harness/conformance/result.ts';
-import { type Emitted, emitTrace } from '../harness/conformance/trace/emit.ts';
-import { TraceError } from '../harness/conformance/trace/header.ts';
-import { validate as validateTrace } from '../harness/conformance/trace/validate.ts';
+import type { OnProgress } from '../harness/conformance/result/result.ts';
 import { ScratchFile } from '../harness/files.ts';
+import type { OpenedTrace } from '../harness/validation/logs/stored-trace.ts';
+import { type Emitted, emitTrace } from '../harness/validation/trace/emit.ts';
+import { TraceError } from '../harness/validation/trace/header.ts';
+import { validate as validateTrace } from '../harness/validation/trace/validate.ts';
+import type { ValidateResult } from '../harness/validation/trace/validate-result.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
 import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts';
@@ -163,8 +164,8 @@ function printResult(result: Validated, again: string): void {
   ];
   print(parts.join('  '));
   for (const remark of result.remarks ?? []) print(colors.yellow(`  ${plain(remark)}`));
-  const story = (failure ?? result.suspect)?.story;
-  if (story !== undefined) print(plain(story));
+  const report = (failure ?? result.suspect)?.story;
+  if (report !== undefined) print(plain(report));
   if (error !== undefined) print(colors.yellow(plain(error)));
   const unchecked = result.verdict === 'ok' ? result.unchecked.join(', ') : '';
   print(`${bracket(result.verdict)}${unchecked && ` not checked: ${plain(unchecked)}`}`);

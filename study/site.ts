@@ -4,8 +4,8 @@
  * any server, and load nothing external.
  */
 import { createHash } from 'node:crypto';
-import type { Model } from '../harness/conformance/model.ts';
-import type { Home } from '../harness/home.ts';
+import type { Model } from '../harness/conformance/model/model.ts';
+import type { ProjectPaths } from '../harness/project-paths.ts';
 import { collectBugs } from './collect/planted-bugs.ts';
 import { collectProtocol } from './collect/protocol-data.ts';
 import { readmeParts } from './collect/readme-parts.ts';
@@ -22,7 +22,7 @@ import { lockData } from './page/tla-guide.ts';
 import { slugOf } from './player/words.ts';
 
 export interface StudyModel extends Model {
-  readonly home: Home;
+  readonly project: ProjectPaths;
 }
 
 /** A data script that a page needs. */
@@ -72,7 +72,7 @@ export function writePages<M extends StudyModel>(
     const slug = slugOf(model.name);
     const name = taken.has(slug) ? `${slug}-${index + 1}` : slug;
     taken.add(name);
-    const sources = sourcesOf(model, model.home);
+    const sources = sourcesOf(model, model.project);
     const { title, promise } = readmeParts(sources.readme, model.name);
     const { topic, book = [] } = model;
     const entry: Entry = { name, title, promise, guarantee: guaranteeOf(model), topic, book };
@@ -116,5 +116,5 @@ export function writePages<M extends StudyModel>(
 /** The text of a data script. */
 export async function scriptFor(model: StudyModel, { part, key }: ScriptJob): Promise<string> {
   const collect = part === 'data' ? collectProtocol : collectBugs;
-  return dataScript(part, key, await collect(model, model.home));
+  return dataScript(part, key, await collect(model, model.project));
 }

@@ -3,8 +3,8 @@
  * clients saw is judged: replay asks the specification about the same histories.
  */
 import fc from 'fast-check';
-import type { Condition, FinishedRun } from '../harness/conformance/condition.ts';
-import type { Model } from '../harness/conformance/model.ts';
+import type { Condition, FinishedRun } from '../harness/conformance/model/condition.ts';
+import type { Model } from '../harness/conformance/model/model.ts';
 import { chosenSteps } from '../harness/conformance/replay/choices.ts';
 import { Coverage } from '../harness/conformance/replay/coverage.ts';
 import { type Plan, plans } from '../harness/conformance/replay/plan.ts';

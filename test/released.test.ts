@@ -8,13 +8,13 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { inVariation } from '../harness/conformance/replay/variation.ts';
-import { provenanceOf, revisionsSince } from '../harness/conformance/revision.ts';
-import { readTrace } from '../harness/conformance/trace/trace.ts';
-import { loadFor } from '../harness/home.ts';
+import { provenanceOf, revisionsSince } from '../harness/conformance/model/revision.ts';
+import { inVariation } from '../harness/conformance/run/variation.ts';
+import { loadFor } from '../harness/project-paths.ts';
 import { applyAll } from '../harness/simulation/apply.ts';
 import type { Event } from '../harness/simulation/event.ts';
 import { createWorld } from '../harness/simulation/start.ts';
+import { readTrace } from '../harness/validation/trace/trace.ts';
 import { type LocatedModel, locateModel } from '../scripts/models/located-model.ts';
 import { parseRun, type StoredRun, textOfRun } from '../scripts/replay/failure-file.ts';
 import { openList } from '../scripts/replay/older-list.ts';
@@ -125,7 +125,7 @@ describe.each(selectedProtocols)('%s', (name) => {
 
   test.runIf(usesCommands)('the traces of the current revision are recorded again', async () => {
     const model = await locateModel(name);
-    const spec = await loadFor(model.home, model.replay.config);
+    const spec = await loadFor(model.project, model.replay.config);
     for (const file of filesOf(name, traces).filter((each) => isCurrent(model, each))) {
       const text = readFileSync(file, 'utf8');
       const [header, ...rest] = linesOf(text);

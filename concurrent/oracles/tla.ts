@@ -5,15 +5,15 @@
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { types } from 'node:util';
-import { type TlaInput, tlaObject } from '../../harness/conformance/tla-object.ts';
-import { readTrace } from '../../harness/conformance/trace/trace.ts';
-import { validate } from '../../harness/conformance/trace/validate.ts';
+import { type TlaInput, tlaObject } from '../../harness/conformance/model/tla-object.ts';
 import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
 import { locateModule, readSource } from '../../harness/files.ts';
-import { loadFor } from '../../harness/home.ts';
+import { loadFor } from '../../harness/project-paths.ts';
 import type { Spec, State } from '../../harness/tla/spec.ts';
 import { toPlain } from '../../harness/tla/values/convert.ts';
 import { show } from '../../harness/tla/values/print.ts';
+import { readTrace } from '../../harness/validation/trace/trace.ts';
+import { validate } from '../../harness/validation/trace/validate.ts';
 import { type Finding, unknown, violation } from '../finding.ts';
 
 function inThisRealm(value: unknown): unknown {

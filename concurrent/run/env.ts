@@ -6,7 +6,7 @@ import { violation } from '../finding.ts';
 import type { Env, Test } from '../options.ts';
 import type { Requests, RunParts } from './requests.ts';
 
-/** Sets and Maps in the encoding of traces (harness/conformance/trace/json.ts). */
+/** Sets and Maps in the encoding of traces (harness/validation/trace/json.ts). */
 function traceJson(_: string, value: unknown): unknown {
   if (types.isSet(value)) return { '#set': [...value] };
   if (types.isMap(value)) return { '#map': [...value] };

@@ -16,7 +16,7 @@ import type { NodeWorld, World } from './world.ts';
 
 export interface FaultTally {
   readonly injected: number;
-  readonly bitten: number;
+  readonly effective: number;
 }
 
 export type FaultTallies = Readonly<Record<Fault, FaultTally>>;
@@ -53,12 +53,12 @@ export function countFaults(steps: readonly Applied[]): FaultTallies {
 export function addFaultCounts(a: FaultTallies, b: FaultTallies): FaultTallies {
   return countsOf((fault) => ({
     injected: a[fault].injected + b[fault].injected,
-    bitten: a[fault].bitten + b[fault].bitten,
+    effective: a[fault].effective + b[fault].effective,
   }));
 }
 
 /** The counts of a run without faults. */
-export const noFaultCounts: FaultTallies = countsOf(() => ({ injected: 0, bitten: 0 }));
+export const noFaultCounts: FaultTallies = countsOf(() => ({ injected: 0, effective: 0 }));
 
 function countsOf(count: (fault: Fault) => FaultTally): FaultTallies {
   return Object.fromEntries(
@@ -88,7 +88,7 @@ class Tally {
   total(): FaultTallies {
     return countsOf((fault) => ({
       injected: this.#injected.get(fault) ?? 0,
-      bitten: this.#effective.get(fault) ?? 0,
+      effective: this.#effective.get(fault) ?? 0,
     }));
   }
 

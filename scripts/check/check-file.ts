@@ -154,8 +154,8 @@ function report(run: EngineRun, result: OutcomeJson, config: string, larger?: st
       printLarger(specification, larger);
   }
   printStatistics(outcome);
-  const story = describeOutcome(specification, outcome);
-  if (story !== '') print(plain(story));
+  const reportText = describeOutcome(specification, outcome);
+  if (reportText !== '') print(plain(reportText));
 }
 
 function printRemarks({ remarks = [] }: OutcomeJson): void {

@@ -6,7 +6,7 @@
 import type { ts } from 'ts-morph';
 import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
 import { type Compiler, loadCompiler } from '../../harness/conformance/mutants/patch.ts';
-import type { CheckResult } from '../../harness/conformance/result.ts';
+import type { CheckResult } from '../../harness/conformance/result/result.ts';
 import { textOf } from '../../harness/files.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { recorderOf } from '../models/recorded-file.ts';
@@ -17,13 +17,13 @@ export async function updateExpected(
   model: LocatedModel,
   results: readonly CheckResult[],
 ): Promise<readonly string[]> {
-  const { home } = model;
+  const { project } = model;
   const wrong = results.filter(({ differences = [] }) => differences.length > 0);
   if (wrong.length === 0) return [];
   const compiler = await loadCompiler();
-  const pathOf = (file: string) => `${home.root}/${file}`;
+  const pathOf = (file: string) => `${project.root}/${file}`;
   const updated: string[] = [];
-  for (const [file, before] of withImports([home.model ?? ''], (each) => textOf(pathOf(each)))) {
+  for (const [file, before] of withImports([project.model ?? ''], (each) => textOf(pathOf(each)))) {
     let text = before;
     for (const result of wrong) {
       const edits = editsFor(result, text, compiler);

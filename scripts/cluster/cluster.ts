@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import { emptyDisk } from '../../harness/simulation/disk.ts';
 import { openOperation } from '../../harness/simulation/history.ts';
 import type { RecordedOperation, World } from '../../harness/simulation/world.ts';

@@ -11,7 +11,7 @@ import type { Answer, Question } from './control.ts';
 import { type Example, laterOperations } from './later-operations.ts';
 import { isKnown } from './monitor.ts';
 import { isJson, kindOf, kindsOf, operationOf, wordsOf } from './operation-arguments.ts';
-import { doing, workloadToRun } from './run-scope.ts';
+import { statusLine, workloadToRun } from './run-scope.ts';
 
 /** The operations that the workload offers on an empty history. */
 export function examplesIn(cluster: Cluster): readonly Example[] {
@@ -68,7 +68,7 @@ export async function answerIn(
 function statusOf(cluster: Cluster): Answer {
   const nodes = [...cluster.world().nodes].map(([node, { up, state }]) => {
     if (!cluster.members.has(node)) return { node, up, doing: 'is on another machine' };
-    return { node, up, doing: up ? doing(cluster.model, state) : 'is down' };
+    return { node, up, doing: up ? statusLine(cluster.model, state) : 'is down' };
   });
   const examples = [...allExamplesIn(cluster), ...operatorCommandsIn(cluster)];
   const operations = kindsOf(examples.map(({ operation }) => operation));

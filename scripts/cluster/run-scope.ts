@@ -1,5 +1,5 @@
 /** The settings of a real run: the model's `run`, with defaults from its `replay` scope. */
-import type { Model, RunScope } from '../../harness/conformance/model.ts';
+import type { Model, RunScope } from '../../harness/conformance/model/model.ts';
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
 import { fixedOptionsOf, optionChanges } from '../../impl/runtime/fixed-options.ts';
 import { haveSameNodes } from '../../impl/runtime/identity.ts';
@@ -30,8 +30,8 @@ export function growsFrom(model: Model, earlier: readonly NodeId[], servers: num
   return haveSameNodes(before.nodes, earlier) && optionChanges(theirs, ours, growing) === undefined;
 }
 
-export function workloadToRun({ run, replay }: Model): NonNullable<RunScope['outside']> {
-  return run?.outside ?? replay.outside;
+export function workloadToRun({ run, replay }: Model): NonNullable<RunScope['workload']> {
+  return run?.workload ?? replay.workload;
 }
 
 /**
@@ -41,7 +41,7 @@ export function workloadToRun({ run, replay }: Model): NonNullable<RunScope['out
 export function withinBounds(model: LocatedModel): LocatedModel {
   const { run, ...rest } = model;
   if (run === undefined) return model;
-  const { protocol: _, outside: __, allMayCrash: ___, ...attended } = run;
+  const { protocol: _, workload: __, allMayCrash: ___, ...attended } = run;
   return { ...rest, run: attended };
 }
 
@@ -67,9 +67,9 @@ export function mayLoseDisk({ replay }: Model, node: NodeId, isOneMachine: boole
 }
 
 /** A short status line for a node: the model's own, or else the string fields of its state. */
-export function doing({ run }: Model, state: unknown): string {
+export function statusLine({ run }: Model, state: unknown): string {
   if (typeof state !== 'object' || state === null) return 'starts';
-  if (run?.doing !== undefined) return run.doing(state);
+  if (run?.status !== undefined) return run.status(state);
   const texts = Object.entries(state).filter(
     ([name, value]) => typeof value === 'string' && name !== 'self',
   );

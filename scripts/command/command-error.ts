@@ -2,7 +2,7 @@
  * An expected failure of a command: a missing file, no Java, an invalid argument. It is printed as
  * one sentence with a hint, without a stack trace. Any other exception is a bug in Lockstep.
  */
-import { HomeError, InputError, type Refusal } from '../../harness/home-error.ts';
+import { InputError, ProjectFileError, type Refusal } from '../../harness/project-file-error.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 
 export class CommandError extends Error {
@@ -29,7 +29,7 @@ const codes: Readonly<Record<Refusal, ExitCode>> = {
  */
 export function commandErrorOf(error: unknown): CommandError | undefined {
   if (error instanceof CommandError) return error;
-  if (error instanceof HomeError) {
+  if (error instanceof ProjectFileError) {
     const exitCode = error instanceof InputError ? codes[error.why] : exitCodes.noInput;
     return new CommandError(exitCode, error.message, error.hint);
   }

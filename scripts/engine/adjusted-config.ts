@@ -39,9 +39,9 @@ export function adjustConfig(
   if (!deadlock) text = withoutDeadlock(text);
   const { names, definitions } = namedInvariants(invariants);
   if (names.length > 0) text = appended(text, `INVARIANT ${names.join(' ')}`);
-  const [operator, ...home] = (postcondition ?? '').split('!').reverse();
+  const [operator, ...project] = (postcondition ?? '').split('!').reverse();
   if (postcondition !== undefined) text = appended(text, `POSTCONDITION ${operator}`);
-  const modules = [specModule, ...home.filter((module) => module !== specModule)];
+  const modules = [specModule, ...project.filter((module) => module !== specModule)];
   if (definitions.length === 0 && modules.length === 1) return { config: text };
   const name = `${specModule}Check`;
   return { config: text, module: { name, text: moduleText(name, modules, definitions) } };

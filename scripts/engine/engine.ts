@@ -3,8 +3,8 @@
  * the input are returned as results, with TLC's exit code and a location. Nothing here prints.
  */
 import { basename, dirname, join } from 'node:path';
-import { checkResult } from '../../harness/conformance/check-result.ts';
-import type { CheckResult, OnProgress } from '../../harness/conformance/result.ts';
+import { checkResult } from '../../harness/conformance/result/check-result.ts';
+import type { CheckResult, OnProgress } from '../../harness/conformance/result/result.ts';
 import { fileResolver, grammarFiles, locateConfig } from '../../harness/files.ts';
 import { type CheckOptions, type CheckOutcome, check } from '../../harness/tla/check.ts';
 import {

@@ -5,7 +5,7 @@
 import { constants, existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { readBytes, readData } from '../../harness/files.ts';
-import { InputError } from '../../harness/home-error.ts';
+import { InputError } from '../../harness/project-file-error.ts';
 import { EvaluationError } from '../../harness/tla/diagnostic.ts';
 import { FileError } from '../../harness/tla/modules/file-access.ts';
 import type { Host, WriteMode } from '../../harness/tla/modules/host.ts';

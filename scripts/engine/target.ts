@@ -4,8 +4,8 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { Expected } from '../../harness/conformance/expectation.ts';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
+import type { Expected } from '../../harness/conformance/result/expectation.ts';
 import { configBeside, configsIn, locateConfig, locateModule } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -41,7 +41,7 @@ export async function findTargets(
   if (file !== undefined) return [fileTarget(file, options.config)];
   if (modelFile(argument) !== undefined || protocolNames().includes(argument)) {
     const model = await locateSpecified(argument, 'model checking');
-    return modelTargets(model, resolve(model.home.specs), options);
+    return modelTargets(model, resolve(model.project.specs), options);
   }
   const folder = specFolder(argument);
   if (folder === undefined) {

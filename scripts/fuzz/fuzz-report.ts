@@ -1,6 +1,7 @@
 /** The lines that say how much a search has covered. */
-import type { FuzzResult } from '../../harness/conformance/fuzz/fuzz-result.ts';
-import { noSpecificationRemark } from '../../harness/conformance/no-specification.ts';
+
+import { noSpecificationRemark } from '../../harness/conformance/model/no-specification.ts';
+import type { FuzzResult } from '../../harness/conformance/result/fuzz-result.ts';
 import { colors, count, duration, inLines, plural } from '../command/output.ts';
 
 export function fuzzLines(result: FuzzResult, margin = 0): readonly string[] {

@@ -5,10 +5,10 @@
 import {
   type FuzzJob,
   type FuzzProgress,
-  type FuzzRound,
   seedOfProcess,
-} from '../../harness/conformance/fuzz/fuzz.ts';
+} from '../../harness/conformance/checks/fuzz.ts';
 import type { StoredCorpus } from '../../harness/conformance/fuzz/stored-corpus.ts';
+import type { FuzzRound } from '../../harness/conformance/fuzz/tally.ts';
 import { FuzzTally } from '../../harness/conformance/fuzz/tally.ts';
 import { count } from '../command/output.ts';
 import type { ProgressLine } from '../command/progress.ts';

@@ -1,5 +1,5 @@
 /** The result of checking a history, in the form that `judge` and `test-drive` print. */
-import type { Verdict } from '../../harness/conformance/result.ts';
+import type { Verdict } from '../../harness/conformance/result/result.ts';
 
 export interface HistoryReport {
   readonly verdict: Verdict;

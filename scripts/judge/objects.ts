@@ -1,6 +1,6 @@
 /** Resolves `--object`: a built-in object by name, or a user's object by its file. */
 import { dirname, resolve } from 'node:path';
-import { tlaObject } from '../../harness/conformance/tla-object.ts';
+import { tlaObject } from '../../harness/conformance/model/tla-object.ts';
 import { type Vocabulary, vocabularies } from '../../harness/consistency/formats/vocabulary.ts';
 import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
 import { configBeside, locateModule, textOf } from '../../harness/files.ts';
@@ -48,7 +48,7 @@ export function objectHint(): string {
   return `Objects: ${names}`;
 }
 
-/** A TLA+ module as harness/conformance/tla-object.ts describes it, with the .cfg of its name if there is one. */
+/** A TLA+ module as harness/conformance/model/tla-object.ts describes it, with the .cfg of its name if there is one. */
 async function tlaModule(file: string): Promise<AnyObject> {
   const path = locateModule(resolve(file));
   readSpecText(locateModule(file));

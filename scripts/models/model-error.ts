@@ -4,13 +4,13 @@
  */
 import { basename } from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
+import { placesIn } from '../../harness/conformance/lib/stack-places.ts';
 import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
 import { remarksOnRecords } from '../../harness/conformance/mapping/record-or-function.ts';
-import { placesIn } from '../../harness/conformance/mapping/stack-places.ts';
 import { PatchError } from '../../harness/conformance/mutants/patch.ts';
 import { configsIn, textOf } from '../../harness/files.ts';
-import { loadFor } from '../../harness/home.ts';
-import { HomeError } from '../../harness/home-error.ts';
+import { ProjectFileError } from '../../harness/project-file-error.ts';
+import { loadFor } from '../../harness/project-paths.ts';
 import { ProgramError } from '../../harness/simulation/program-error.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
 import {
@@ -33,18 +33,18 @@ export async function blamed<T>(model: LocatedModel, work: () => Promise<T>): Pr
   }
 }
 
-function blame(error: unknown, { home, word }: LocatedModel): unknown {
-  if (error instanceof HomeError) {
-    const configs = configsIn(home.specs).map((path) => basename(path));
-    const hint = `${home.specs} has ${configs.join(', ') || 'no .cfg file'}`;
+function blame(error: unknown, { project, word }: LocatedModel): unknown {
+  if (error instanceof ProjectFileError) {
+    const configs = configsIn(project.specs).map((path) => basename(path));
+    const hint = `${project.specs} has ${configs.join(', ') || 'no .cfg file'}`;
     return new CommandError(exitCodes.noInput, `${error.message}, which ${word} names`, hint);
   }
   if (error instanceof DiagnosticError) return unreadableSpec(error);
   if (!(error instanceof Error)) return error;
-  const place = ownPlace(error, home.root ?? '.');
+  const place = ownPlace(error, project.root ?? '.');
   if ([MappingError, PatchError, ProgramError].some((kind) => error instanceof kind)) {
     const cause =
-      error.cause instanceof Error ? ownPlace(error.cause, home.root ?? '.') : undefined;
+      error.cause instanceof Error ? ownPlace(error.cause, project.root ?? '.') : undefined;
     const where = cause === undefined || error.message.includes(cause) ? '' : ` at ${cause}`;
     return new CommandError(exitCodes.usage, `${error.message}${where}`);
   }
@@ -62,8 +62,8 @@ export function unreadableSpec({ diagnostics }: DiagnosticError): CommandError {
 
 /** The specification has no value somewhere, most often because the mapping gives it what it cannot deal with. */
 async function withoutValue(error: EvaluationError, model: LocatedModel): Promise<CommandError> {
-  const { home, mapping, refine } = model;
-  const spec = await loadFor(home, refine.config);
+  const { project, mapping, refine } = model;
+  const spec = await loadFor(project, refine.config);
   const [remark] = remarksOnRecords(spec, mapping, createWorld(refine.protocol, refine.options));
   const message = `${spec.module} cannot be evaluated in a state of the code: ${error.message}`;
   return new CommandError(exitCodes.evaluation, message, remark);

@@ -1,9 +1,5 @@
-/**
- * Is this a model? Node reads TypeScript without looking at its types, and so a field that is missing would only be noticed
- * somewhere in the harness. Types say what the fields mean: harness/conformance/model.ts.
- */
-import { storedNames } from '../../harness/conformance/define-model.ts';
-import { noConfig } from '../../harness/conformance/no-specification.ts';
+/** Checks the shape of a model, because Node runs TypeScript without checking types. */
+import { noConfig } from '../../harness/conformance/model/no-specification.ts';
 import { faultKinds } from '../../harness/simulation/fault.ts';
 
 type Shape = 'text' | 'list' | 'function' | 'number' | { readonly [field: string]: Shape };
@@ -14,7 +10,7 @@ const scope = {
   config: 'text',
   protocol,
   options: {},
-  outside: 'function',
+  workload: 'function',
   faults: 'list',
   crashesMax: 'number',
 } as const;
@@ -66,12 +62,12 @@ const modelShape = {
   refine: { ...scope, worldsMax: 'number' },
   'run?': {
     'protocol?': 'function',
-    'outside?': 'function',
+    'workload?': 'function',
     'examples?': 'list',
     'operator?': 'function',
-    'doing?': 'function',
+    'status?': 'function',
   },
-  evidence: { operations: 'number', bitten: {} },
+  evidence: { operations: 'number', effectiveFaults: {} },
   mutants: 'list',
   'mutationScore?': 'text',
 } as const;
@@ -107,9 +103,6 @@ export function modelProblems(model: unknown): readonly string[] {
 const fieldsOf = (value: unknown): Fields => Object(value);
 const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-/** Messages name a field as the manual does. */
-const currentNames = new Map([...storedNames].map(([current, stored]) => [stored, current]));
-
 type Fields = Record<string, unknown>;
 
 function isFault(value: unknown): boolean {
@@ -122,11 +115,8 @@ function problemsOf(value: unknown, shape: Shape, path: string): readonly string
     return Object.entries(shape).flatMap(([name, inner]) => {
       const field = name.replace('?', '');
       const given = (value as Fields)[field];
-      const written = currentNames.get(field) ?? field;
-      if (written !== field && written in value)
-        return [`has ${path}.${written}, which needs defineModel({ ... }) around the model`];
       if (given === undefined && field !== name) return [];
-      return problemsOf(given, inner, `${path}.${written}`);
+      return problemsOf(given, inner, `${path}.${field}`);
     });
   }
   if (shape === 'list') return Array.isArray(value) ? [] : [lacks(path, value, 'a list')];

@@ -1,6 +1,6 @@
 /** Rewrites a model's generated file `recorded.ts`, for the commands that have `--update`. */
 import { dirname, extname, join } from 'node:path';
-import type { Recorded } from '../../harness/conformance/recorded.ts';
+import type { Recorded } from '../../harness/conformance/model/recorded.ts';
 import { textOf } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -22,8 +22,12 @@ export function recordedText({ states, costs, mutants }: Recorded): string {
 }
 
 /** Returns a function that replaces sections of the file. Throws CommandError if the model has none, or one written by hand. */
-export function recorderOf({ name, home, recorded }: LocatedModel): (sections: Recorded) => void {
-  const model = join(home.root ?? '', home.model ?? '');
+export function recorderOf({
+  name,
+  project,
+  recorded,
+}: LocatedModel): (sections: Recorded) => void {
+  const model = join(project.root ?? '', project.model ?? '');
   const file = `recorded${extname(model)}`;
   const path = join(dirname(model), file);
   const text = textOf(path) ?? '';

@@ -1,7 +1,7 @@
 /** The generated files of docs/data/, in CSV. They omit times, which depend on the machine. */
 import { guaranteesOf } from '../../harness/conformance/analysis/guarantees.ts';
-import type { Model, RefineScope } from '../../harness/conformance/model.ts';
-import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
+import type { Model, RefineScope } from '../../harness/conformance/model/model.ts';
+import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
 import { anomalies } from '../../harness/consistency/transactions/anomalies.ts';
 import { statesOf } from '../verify/protocol-table.ts';
 
@@ -40,7 +40,7 @@ export function resultsFile(protocols: readonly Verified[]): string {
         'random runs': replay.histories,
         events: replay.events,
         'effective faults': Object.values(replay.faults).reduce(
-          (sum, { bitten }) => sum + bitten,
+          (sum, { bitten: effective }) => sum + effective,
           0,
         ),
         'client operations': replay.operations,

@@ -5,10 +5,10 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { variationOf } from '../../harness/conformance/replay/variation.ts';
-import type { Failure } from '../../harness/conformance/result.ts';
-import { isRevisionNumber, type Provenance } from '../../harness/conformance/revision.ts';
-import type { Variation } from '../../harness/conformance/settings.ts';
+import { isRevisionNumber, type Provenance } from '../../harness/conformance/model/revision.ts';
+import type { Variation } from '../../harness/conformance/model/settings.ts';
+import type { Failure } from '../../harness/conformance/result/result.ts';
+import { variationOf } from '../../harness/conformance/run/variation.ts';
 import { JsonError, parseJson } from '../../harness/json.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { CommandError, isRefusedBySystem } from '../command/command-error.ts';

@@ -1,9 +1,6 @@
 /** Brings a stored event list to the model's current revision: names are translated, and a run that no longer fits is migrated. */
 import { existsSync, statSync } from 'node:fs';
 import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
-import { migrate } from '../../harness/conformance/replay/migrate.ts';
-import { variationProblem } from '../../harness/conformance/replay/stored-variation.ts';
-import { inVariation, variationOf } from '../../harness/conformance/replay/variation.ts';
 import {
   currentName,
   gapLines,
@@ -13,7 +10,10 @@ import {
   type RevisionGap,
   revisionGap,
   revisionsSince,
-} from '../../harness/conformance/revision.ts';
+} from '../../harness/conformance/model/revision.ts';
+import { migrate } from '../../harness/conformance/replay/migrate.ts';
+import { variationProblem } from '../../harness/conformance/run/stored-variation.ts';
+import { inVariation, variationOf } from '../../harness/conformance/run/variation.ts';
 import { applyAll } from '../../harness/simulation/apply.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { ProgramError } from '../../harness/simulation/program-error.ts';

@@ -3,9 +3,10 @@
  * Such a list is replayed whole if it passes all checks. If it does not, that may be because it leaves the bounds of the
  * specification, which the workload respects. Then only the offered events are replayed.
  */
-import { leftOut } from '../../harness/conformance/replay/left-out-events.ts';
-import { replayEvents } from '../../harness/conformance/replay/replay.ts';
-import { loadFor } from '../../harness/home.ts';
+
+import { replayEvents } from '../../harness/conformance/checks/replay.ts';
+import { leftOut } from '../../harness/conformance/run/left-out-events.ts';
+import { loadFor } from '../../harness/project-paths.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { ProgramError } from '../../harness/simulation/program-error.ts';
 import type { World } from '../../harness/simulation/world.ts';
@@ -38,10 +39,12 @@ export async function modelForList(
   }
   const wider = {
     ...model,
-    replay: { ...replay, outside: (world: World) => [...stored, ...replay.outside(world)] },
+    replay: { ...replay, workload: (world: World) => [...stored, ...replay.workload(world)] },
   };
   const failure = await blamed(wider, async () =>
-    replayEvents(wider, await loadFor(model.home, replay.config), events, { buildsReport: false }),
+    replayEvents(wider, await loadFor(model.project, replay.config), events, {
+      buildsReport: false,
+    }),
   );
   return failure === undefined ? { model: wider } : { model, failureOfWholeList: failure.summary };
 }

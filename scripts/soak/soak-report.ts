@@ -1,6 +1,6 @@
 /** The text report of a soak, and the command that reproduces its failure. */
 import { gravestFirst } from '../../harness/conformance/report/brief.ts';
-import type { SoakBoundResult, SoakResult } from '../../harness/conformance/soak/soak-result.ts';
+import type { SoakBoundResult, SoakResult } from '../../harness/conformance/result/soak-result.ts';
 import { colors, command, count, duration, inLines, plain, plural } from '../command/output.ts';
 
 /** `margin`: the indentation that the caller adds. */

@@ -3,8 +3,8 @@
  * machine's single clock. A message is sent after its step begins, so its delivery is never ordered
  * before that step.
  */
-import { stutter } from '../../harness/conformance/mapping/mapping.ts';
-import type { Model } from '../../harness/conformance/model.ts';
+import { stutter } from '../../harness/conformance/model/mapping.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import { apply, applyDetailed } from '../../harness/simulation/apply.ts';
 import { emptyDisk, unsynced } from '../../harness/simulation/disk.ts';
 import type { Event } from '../../harness/simulation/event.ts';

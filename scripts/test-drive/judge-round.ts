@@ -2,8 +2,9 @@
  * Checks the client history of a real cluster as a simulated one is checked: against the model's
  * object or its condition.
  */
-import { toHistory } from '../../harness/conformance/replay/operations.ts';
-import type { Verdict } from '../../harness/conformance/result.ts';
+
+import type { Verdict } from '../../harness/conformance/result/result.ts';
+import { toHistory } from '../../harness/conformance/run/operations.ts';
 import { explainViolation } from '../../harness/consistency/linearizability/explain.ts';
 import { checkLinearizable } from '../../harness/consistency/linearizability/linearizability.ts';
 import type { World } from '../../harness/simulation/world.ts';

@@ -5,8 +5,8 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { toHistory } from '../../harness/conformance/replay/operations.ts';
-import { type Verdict, worst } from '../../harness/conformance/result.ts';
+import { type Verdict, worst } from '../../harness/conformance/result/result.ts';
+import { toHistory } from '../../harness/conformance/run/operations.ts';
 import { formatNdjson } from '../../harness/consistency/formats/ndjson.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import { type Cluster, folderOf, type TimedOperation } from '../cluster/cluster.ts';

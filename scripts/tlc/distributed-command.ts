@@ -5,13 +5,13 @@
  * flag.
  */
 import { basename, dirname } from 'node:path';
-import { checkResult } from '../../harness/conformance/check-result.ts';
+import { checkResult } from '../../harness/conformance/result/check-result.ts';
 import {
   differencesFrom,
   type Expected,
   isAsExpected,
-} from '../../harness/conformance/expectation.ts';
-import type { CheckResult } from '../../harness/conformance/result.ts';
+} from '../../harness/conformance/result/expectation.ts';
+import type { CheckResult } from '../../harness/conformance/result/result.ts';
 import { check } from '../../harness/tla/check.ts';
 import type { Specification } from '../../harness/tla/specification.ts';
 import { exitCodeOfCheck, exitCodes, verdictOf } from '../command/exit-codes.ts';

@@ -2,7 +2,7 @@
  * Converts TLC's messages and exit code into one plain result. The two must agree: exit code 0
  * without the success message is `unknown`, never `ok`.
  */
-import type { CheckResult } from '../../harness/conformance/result.ts';
+import type { CheckResult } from '../../harness/conformance/result/result.ts';
 import { exitCodes, verdictOf } from '../command/exit-codes.ts';
 import { codes, type TlcMessage } from './messages.ts';
 
@@ -34,7 +34,7 @@ export function outcomeOf(run: TlcRun): TlcResult {
     exitCode === exitCodes.ok && !has(messages, codes.success) ? 'unknown' : verdictOf(exitCode);
   const failed = verdict !== 'ok';
   const error = failed ? errorText(run) : '';
-  const story = failed ? traceTextOf(messages) : '';
+  const report = failed ? traceTextOf(messages) : '';
   const violated = violatedName(messages);
   const traceLength = traceLengthOf(messages);
   return {
@@ -48,7 +48,7 @@ export function outcomeOf(run: TlcRun): TlcResult {
     ...(violated === undefined ? {} : { violated }),
     ...(traceLength === 0 ? {} : { traceLength }),
     ...(error === '' ? {} : { error }),
-    ...(story === '' ? {} : { story }),
+    ...(report === '' ? {} : { story: report }),
     version: textOf(messages, codes.version).replace(/^TLC2 Version /, ''),
     messages: messages.filter(({ severity }) => severity !== 'none' && severity !== 'state'),
     printed: run.lines.filter((line) => !isOfSany(line) && !parserWarning.test(line)),

@@ -1,6 +1,5 @@
 /** A trace of an older revision of its protocol. If the specification has changed since, a rejection proves nothing about the system. */
-import type { Model } from '../../harness/conformance/model.ts';
-import type { ValidateResult } from '../../harness/conformance/result.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import {
   currentName,
   gapLines,
@@ -9,9 +8,10 @@ import {
   type RevisionGap,
   revisionGap,
   revisionsSince,
-} from '../../harness/conformance/revision.ts';
-import { TraceError, type TraceHeader } from '../../harness/conformance/trace/header.ts';
+} from '../../harness/conformance/model/revision.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
+import { TraceError, type TraceHeader } from '../../harness/validation/trace/header.ts';
+import type { ValidateResult } from '../../harness/validation/trace/validate-result.ts';
 
 /** The result for a trace that the current specification cannot read. */
 const unread = {

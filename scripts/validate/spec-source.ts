@@ -1,11 +1,11 @@
 /** The specification that `validate` checks against: a .tla file, or that of a protocol. A trace's header adjusts it. */
 import { basename, dirname, join } from 'node:path';
 import { specInScope } from '../../harness/conformance/mapping/constants.ts';
-import type { TraceHeader } from '../../harness/conformance/trace/header.ts';
 import { grammarFiles, locateConfig, topFolder } from '../../harness/files.ts';
 import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
 import { loadSpec } from '../../harness/tla/engine.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import type { TraceHeader } from '../../harness/validation/trace/header.ts';
 import { inputOf } from '../check/check-input.ts';
 import { adjustConfig } from '../engine/adjusted-config.ts';
 import { filesOfInput, loadSpecText } from '../engine/engine.ts';
@@ -72,7 +72,7 @@ async function loadOfModel(
   header: TraceHeader,
   named: string | undefined,
 ): Promise<Loaded> {
-  const folder = model.home.specs;
+  const folder = model.project.specs;
   const path = locateConfig(join(folder, basename(named ?? header.config ?? model.replay.config)));
   const root = rootModule(path);
   const adjustments = { constants: constantsOf(header), invariants: [] };

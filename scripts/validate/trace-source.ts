@@ -1,18 +1,18 @@
 /** The files that `validate` reads: one trace in Lockstep's format, or the logs of a service with their mapping. */
 import { resolve } from 'node:path';
+import { readPieces } from '../../harness/files.ts';
 import {
   type LogMapping,
   noMapping,
   parseMapping,
   withEvents,
-} from '../../harness/conformance/logs/log-mapping.ts';
-import { type LogRecord, recordsOf } from '../../harness/conformance/logs/log-records.ts';
-import { type Log, openLogs } from '../../harness/conformance/logs/read-logs.ts';
-import type { Scratch } from '../../harness/conformance/logs/spool.ts';
-import type { OpenedTrace } from '../../harness/conformance/logs/stored-trace.ts';
-import { beginsTraceFile, openTraceFile } from '../../harness/conformance/logs/trace-file.ts';
-import { TraceError } from '../../harness/conformance/trace/header.ts';
-import { readPieces } from '../../harness/files.ts';
+} from '../../harness/validation/logs/log-mapping.ts';
+import { type LogRecord, recordsOf } from '../../harness/validation/logs/log-records.ts';
+import { type Log, openLogs } from '../../harness/validation/logs/read-logs.ts';
+import type { Scratch } from '../../harness/validation/logs/spool.ts';
+import type { OpenedTrace } from '../../harness/validation/logs/stored-trace.ts';
+import { beginsTraceFile, openTraceFile } from '../../harness/validation/logs/trace-file.ts';
+import { TraceError } from '../../harness/validation/trace/header.ts';
 import { readText, shortPath } from '../repository.ts';
 
 export interface LogOptions {

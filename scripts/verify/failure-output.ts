@@ -2,14 +2,15 @@
  * How a command shows a failure: a notice as soon as it is found, the best so far on Ctrl-C, and a report that fits one
  * screen.
  */
+
+import { wrap } from '../../harness/conformance/lib/text.ts';
+import { briefReport } from '../../harness/conformance/report/brief.ts';
+import type { Failure } from '../../harness/conformance/result/result.ts';
+import type { SoakFailure } from '../../harness/conformance/result/soak-result.ts';
 import {
   Investigation,
   type InvestigationOptions,
-} from '../../harness/conformance/explain/investigation.ts';
-import { wrap } from '../../harness/conformance/explain/text.ts';
-import { briefReport } from '../../harness/conformance/report/brief.ts';
-import type { Failure } from '../../harness/conformance/result.ts';
-import type { SoakFailure } from '../../harness/conformance/soak/soak-result.ts';
+} from '../../harness/conformance/shrink/investigation.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, colors, plain, print } from '../command/output.ts';
@@ -91,10 +92,11 @@ export class PendingFailures {
     if (known === undefined || known.job.part === part) this.#found.set(protocol, { job, failure });
     if (known !== undefined) return;
     const work = 'unshrunk' in failure || 'report' in failure ? 'Shrinking' : 'Explaining';
-    const doing = this.shrinkSeconds === 0 ? '' : ` ${work} it; Ctrl-C prints the best so far.`;
+    const statusLine =
+      this.shrinkSeconds === 0 ? '' : ` ${work} it; Ctrl-C prints the best so far.`;
     const notice = this.#hasOtherParts
       ? wrap(`${protocol} fails in ${part}: ${failure.summary}`, 2).join('\n')
-      : `Found a failure.${doing}`;
+      : `Found a failure.${statusLine}`;
     this.#line.clear();
     process.stderr.write(`${plain(notice)}\n`);
   };

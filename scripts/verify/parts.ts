@@ -4,30 +4,29 @@ import {
   type AnalyzeOptions,
   analyze,
 } from '../../harness/conformance/analysis/analyze.ts';
-import type { Investigation } from '../../harness/conformance/explain/investigation.ts';
-import { type FuzzOptions, type FuzzRound, fuzz } from '../../harness/conformance/fuzz/fuzz.ts';
-import type { ModelConfig } from '../../harness/conformance/model.ts';
-import type {
-  AutomaticResult,
-  MutantsResult,
-} from '../../harness/conformance/mutants/mutants-result.ts';
+import { type FuzzOptions, fuzz } from '../../harness/conformance/checks/fuzz.ts';
 import {
   checkRecorded,
-  defaultSeed,
   type RecordedRunResult,
   replayEvents,
   sceneOfEvents,
-} from '../../harness/conformance/replay/replay.ts';
-import type { Scene } from '../../harness/conformance/report/scene.ts';
+} from '../../harness/conformance/checks/replay.ts';
+import type { FuzzRound } from '../../harness/conformance/fuzz/tally.ts';
+import type { ModelConfig } from '../../harness/conformance/model/model.ts';
+import type {
+  AutomaticResult,
+  MutantsResult,
+} from '../../harness/conformance/result/mutants-result.ts';
 import type {
   CheckResult,
   DriveResult,
   Failure,
   RefineResult,
   ReplayResult,
-} from '../../harness/conformance/result.ts';
-import { recordEvents, recordHistory } from '../../harness/conformance/trace/record.ts';
-import { loadFor, reportOptionsOf, sourcesOf } from '../../harness/home.ts';
+} from '../../harness/conformance/result/result.ts';
+import type { Scene } from '../../harness/conformance/result/scene.ts';
+import { defaultSeed } from '../../harness/conformance/run/rounds.ts';
+import type { Investigation } from '../../harness/conformance/shrink/investigation.ts';
 import {
   type AutomaticBudget,
   checkOne,
@@ -42,7 +41,9 @@ import {
   replayModel,
   requireSpecification,
 } from '../../harness/parts.ts';
+import { loadFor, reportOptionsOf, sourcesOf } from '../../harness/project-paths.ts';
 import type { Event } from '../../harness/simulation/event.ts';
+import { recordEvents, recordHistory } from '../../harness/validation/trace/record.ts';
 import {
   type Part,
   type PartResult,
@@ -59,50 +60,50 @@ export function runPart(
   model: LocatedModel,
   options: VerifyPartOptions,
 ): Promise<PartResult> {
-  return blamed(model, () => verifyPart(part, model, model.home, options));
+  return blamed(model, () => verifyPart(part, model, model.project, options));
 }
 
 export function runConfig(model: LocatedModel, config: ModelConfig): Promise<CheckResult> {
-  return blamed(model, () => checkOne(model.home, config));
+  return blamed(model, () => checkOne(model.project, config));
 }
 
 export function runReplay(model: LocatedModel, options: RandomOptions): Promise<ReplayResult> {
-  return blamed(model, () => replayModel(model, model.home, options));
+  return blamed(model, () => replayModel(model, model.project, options));
 }
 
 export function runRefine(model: LocatedModel, options: RefineModelOptions): Promise<RefineResult> {
-  return blamed(model, () => refineModel(model, model.home, options));
+  return blamed(model, () => refineModel(model, model.project, options));
 }
 
 export function runDrive(model: LocatedModel, options: DriveModelOptions): Promise<DriveResult> {
-  return blamed(model, () => driveModel(model, model.home, options));
+  return blamed(model, () => driveModel(model, model.project, options));
 }
 
 export function runMutants(
   model: LocatedModel,
   options: MutateModelOptions,
 ): Promise<MutantsResult> {
-  return blamed(model, () => mutateModel(model, model.home, options));
+  return blamed(model, () => mutateModel(model, model.project, options));
 }
 
 export function runAutomatic(
   model: LocatedModel,
   options: AutomaticBudget,
 ): Promise<AutomaticResult> {
-  return blamed(model, () => mutateModelAutomatically(model, model.home, options));
+  return blamed(model, () => mutateModelAutomatically(model, model.project, options));
 }
 
 export function runAnalyses(model: LocatedModel, options: AnalyzeOptions): Promise<AnalysisResult> {
   return blamed(model, async () => {
-    const spec = await loadFor(model.home, model.replay.config);
-    return analyze(model, spec, { ...reportOptionsOf(model.home), ...options });
+    const spec = await loadFor(model.project, model.replay.config);
+    return analyze(model, spec, { ...reportOptionsOf(model.project), ...options });
   });
 }
 
 export function runFuzz(model: LocatedModel, options: FuzzOptions): Promise<FuzzRound> {
   return blamed(model, async () => {
-    const spec = await loadFor(model.home, model.replay.config);
-    return fuzz(model, spec, { ...reportOptionsOf(model.home), ...options });
+    const spec = await loadFor(model.project, model.replay.config);
+    return fuzz(model, spec, { ...reportOptionsOf(model.project), ...options });
   });
 }
 
@@ -113,8 +114,8 @@ export function runEvents(
   investigation?: Investigation,
 ): Promise<Failure | undefined> {
   return blamed(model, async () => {
-    const spec = await loadFor(model.home, model.replay.config);
-    return replayEvents(model, spec, events, { ...reportOptionsOf(model.home), investigation });
+    const spec = await loadFor(model.project, model.replay.config);
+    return replayEvents(model, spec, events, { ...reportOptionsOf(model.project), investigation });
   });
 }
 
@@ -124,16 +125,16 @@ export function runRecorded(
   events: readonly Event[],
 ): Promise<RecordedRunResult> {
   return blamed(model, async () => {
-    const spec = await loadFor(model.home, model.replay.config);
-    return checkRecorded(model, spec, events, reportOptionsOf(model.home));
+    const spec = await loadFor(model.project, model.replay.config);
+    return checkRecorded(model, spec, events, reportOptionsOf(model.project));
   });
 }
 
 /** The diagram data for the run of these events. */
 export function runScene(model: LocatedModel, events: readonly Event[]): Promise<Scene> {
   return blamed(model, async () => {
-    const spec = await loadFor(model.home, model.replay.config);
-    return sceneOfEvents(model, spec, events, { sources: () => sourcesOf(model.home) });
+    const spec = await loadFor(model.project, model.replay.config);
+    return sceneOfEvents(model, spec, events, { sources: () => sourcesOf(model.project) });
   });
 }
 
@@ -149,7 +150,7 @@ export function recordTrace(model: LocatedModel, options: TraceOptions): Promise
   const { events, seed = defaultSeed, hidden } = options;
   return blamed(model, async () => {
     requireSpecification(model, 'a trace');
-    const spec = await loadFor(model.home, model.replay.config);
+    const spec = await loadFor(model.project, model.replay.config);
     const unknownName = hidden.find((name) => !spec.variables.includes(name));
     if (unknownName !== undefined) {
       const known = `Variables: ${spec.variables.join(', ')}`;

@@ -2,22 +2,24 @@
  * The text report of a protocol: one summary line, and the lines of its parts. It reads only the
  * result types, so the text contains nothing that `--json` lacks.
  */
-import { verdictOfChecks } from '../../harness/conformance/expectation.ts';
-import { cut, oneLine } from '../../harness/conformance/explain/text.ts';
-import type { FuzzResult } from '../../harness/conformance/fuzz/fuzz-result.ts';
-import type {
-  MutantResult,
-  MutantsResult,
-} from '../../harness/conformance/mutants/mutants-result.ts';
+
+import { cut, oneLine } from '../../harness/conformance/lib/text.ts';
+import { noSpecificationRemark } from '../../harness/conformance/model/no-specification.ts';
 import { outdatedPatches, strictly, survives } from '../../harness/conformance/mutants/outdated.ts';
-import { noSpecificationRemark } from '../../harness/conformance/no-specification.ts';
 import { scopeWords } from '../../harness/conformance/refine/scope-words.ts';
 import { depthLines } from '../../harness/conformance/replay/depth.ts';
+import { timedLines } from '../../harness/conformance/replay/timed-evidence.ts';
 import {
   failuresOf,
   furtherFailure,
   type PartFailure,
 } from '../../harness/conformance/report/brief.ts';
+import { verdictOfChecks } from '../../harness/conformance/result/expectation.ts';
+import type { FuzzResult } from '../../harness/conformance/result/fuzz-result.ts';
+import type {
+  MutantResult,
+  MutantsResult,
+} from '../../harness/conformance/result/mutants-result.ts';
 import type {
   DriveResult,
   Failure,
@@ -25,9 +27,8 @@ import type {
   RefineResult,
   ReplayResult,
   UntakenEdge,
-} from '../../harness/conformance/result.ts';
-import { timedLines } from '../../harness/conformance/timed/timed-evidence.ts';
-import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
+} from '../../harness/conformance/result/result.ts';
+import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
 import { describeEvent } from '../../harness/simulation/describe.ts';
 import type { Part } from '../../harness/verify.ts';
 import {
@@ -177,8 +178,8 @@ function linesOf(part: Part, result: never): readonly string[] {
 
 function replayLines(result: ReplayResult): readonly string[] {
   const faults = Object.entries(result.faults).map(
-    ([fault, { injected, bitten }]) =>
-      `${fault} ${count(injected)} (effective in ${count(bitten)})`,
+    ([fault, { injected, bitten: effective }]) =>
+      `${fault} ${count(injected)} (effective in ${count(effective)})`,
   );
   const counts = [
     plural(result.histories, 'history', 'histories'),

@@ -1,7 +1,7 @@
 /** All protocols side by side, from result types only: the table at the end of `verify`, and its slowest parts. */
 import { byTopic } from '../../harness/conformance/report/by-topic.ts';
-import type { RefineResult } from '../../harness/conformance/result.ts';
-import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
+import type { RefineResult } from '../../harness/conformance/result/result.ts';
+import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
 import { bracket, colors, count, duration, fraction, plain, table } from '../command/output.ts';
 
 /** One row for each protocol, in 80 columns, under its topic where there are several. */
@@ -61,9 +61,9 @@ export function statesOf({ check }: ProtocolResult): number {
 }
 
 /** `covered/total`. Waived edges are listed separately and do not count as covered. */
-export function edgesOf({ realised, excused, edges }: RefineResult): string {
-  const waived = excused === 0 ? '' : `, ${count(excused)} waived`;
-  return `${fraction(realised, edges)}${waived}`;
+export function edgesOf({ realised: covered, excused: waivedEdges, edges }: RefineResult): string {
+  const waived = waivedEdges === 0 ? '' : `, ${count(waivedEdges)} waived`;
+  return `${fraction(covered, edges)}${waived}`;
 }
 
 export function secondsOf(result: ProtocolResult): number {

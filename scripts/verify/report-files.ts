@@ -10,7 +10,10 @@ import { mermaid } from '../../harness/conformance/report/mermaid.ts';
 import { reportPage } from '../../harness/conformance/report/page.ts';
 import { sarif } from '../../harness/conformance/report/sarif.ts';
 import { spaceTime } from '../../harness/conformance/report/space-time.ts';
-import type { ProtocolResult, VerifyResult } from '../../harness/conformance/verify-result.ts';
+import type {
+  ProtocolResult,
+  VerifyResult,
+} from '../../harness/conformance/result/verify-result.ts';
 import { command, plain } from '../command/output.ts';
 import { fileNameOf } from '../replay/failure-file.ts';
 import { outFolder, shortPath, version } from '../repository.ts';

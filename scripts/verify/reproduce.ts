@@ -2,20 +2,21 @@
  * The command that reproduces a failure. It is the last line of every failure, on the command line
  * and in tests.
  */
-import { isAsExpected } from '../../harness/conformance/expectation.ts';
-import type { FuzzResult } from '../../harness/conformance/fuzz/fuzz-result.ts';
-import type { MutantsResult } from '../../harness/conformance/mutants/mutants-result.ts';
-import { defaultSeed } from '../../harness/conformance/replay/replay.ts';
+
+import { type SoakOptions, scaleOf } from '../../harness/conformance/checks/soak.ts';
+import { isAsExpected } from '../../harness/conformance/result/expectation.ts';
+import type { FuzzResult } from '../../harness/conformance/result/fuzz-result.ts';
+import type { MutantsResult } from '../../harness/conformance/result/mutants-result.ts';
 import type {
   CheckResult,
   DriveResult,
   Failure,
   RefineResult,
   ReplayResult,
-} from '../../harness/conformance/result.ts';
-import { type SoakOptions, scaleOf } from '../../harness/conformance/soak/soak.ts';
-import type { SoakFailure } from '../../harness/conformance/soak/soak-result.ts';
-import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
+} from '../../harness/conformance/result/result.ts';
+import type { SoakFailure } from '../../harness/conformance/result/soak-result.ts';
+import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
+import { defaultSeed } from '../../harness/conformance/run/rounds.ts';
 import { command } from '../command/output.ts';
 import { reproduceAutomaticFailure } from '../mutants/automatic-report.ts';
 import { saveFailure, textOfRun } from '../replay/failure-file.ts';

@@ -14,7 +14,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { workerFlags } from '../../bin/v8-flags.js';
-import { verdictOfChecks } from '../../harness/conformance/expectation.ts';
+import { verdictOfChecks } from '../../harness/conformance/result/expectation.ts';
 import { filesBelow, textOf } from '../../harness/files.ts';
 import type { PartResult } from '../../harness/verify.ts';
 import { modelFile } from '../models/located-model.ts';

@@ -2,7 +2,7 @@
 import type {
   UncheckedResult,
   Unobserved,
-} from '../../harness/conformance/unchecked/unchecked-result.ts';
+} from '../../harness/conformance/result/unchecked-result.ts';
 import { colors, duration, fraction, inLines, plain, plural } from '../command/output.ts';
 
 /** `margin`: the indentation that the caller adds. */

@@ -1,6 +1,7 @@
 /** The URL fragment of a page. It selects a view, and what the view shows, so that every step and every edit has a link. */
-import { variationOf } from '../../harness/conformance/replay/variation.ts';
-import type { Variation } from '../../harness/conformance/settings.ts';
+
+import type { Variation } from '../../harness/conformance/model/settings.ts';
+import { variationOf } from '../../harness/conformance/run/variation.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { forAddress, fromAddress } from './packed.ts';
 

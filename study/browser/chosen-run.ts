@@ -1,6 +1,6 @@
 /** Resolves a URL fragment to a run. A truncated, outdated or mistyped link falls back to the first scenario. */
 
-import { variationOf } from '../../harness/conformance/replay/variation.ts';
+import { variationOf } from '../../harness/conformance/run/variation.ts';
 import type { Bug, ScenarioData, Script } from '../player/data.ts';
 import { type Puzzle, puzzleOf } from '../player/exercises.ts';
 import { eventsOf } from '../player/observe.ts';
@@ -46,9 +46,9 @@ async function runAt(
   address: Address,
   bug: Bug | undefined,
 ): Promise<Pick<ChosenRun, 'play' | 'puzzle'>> {
-  const { story, path, task, end } = address;
+  const { story: scenario, path, task, end } = address;
   const script: Script | undefined =
-    bug?.shortRun ?? player.data.stories.find(({ slug }) => slug === story);
+    bug?.shortRun ?? player.data.scenarios.find(({ slug }) => slug === scenario);
   const known = script && (await player.play(script, bug?.code));
   const puzzle = known && task === 'break' ? puzzleOf(known) : undefined;
   const fixed = task === 'fixed' ? known?.counterpart : undefined;

@@ -1,7 +1,7 @@
 /** The Explore view: renders the run that the URL selects, and turns the reader's events and faults into new URLs. */
-import type { Model } from '../../harness/conformance/model.ts';
-import { variationOf } from '../../harness/conformance/replay/variation.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { variationOf } from '../../harness/conformance/run/variation.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import { bugView, findingView } from '../page/bug-view.ts';
@@ -44,10 +44,10 @@ export class Explore {
   #hash = '';
 
   constructor(player: Player) {
-    const { stories } = player.data;
+    const { scenarios } = player.data;
     const taught: readonly string[] = JSON.parse(one('#view-explore').dataset.taught ?? '[]');
     this.#player = player;
-    this.#first = stories.find(({ name }) => name === taught[0]) ?? stories[0];
+    this.#first = scenarios.find(({ name }) => name === taught[0]) ?? scenarios[0];
     this.#stepper = new Stepper(one('#stage .stepper'), {
       hasFaults: true,
       onFault: (target) => {
@@ -57,7 +57,7 @@ export class Explore {
       onMove: () => this.#moved(),
       onEnd: () => this.#extend(),
     });
-    fill(one('#runs'), runsView(stories, taught));
+    fill(one('#runs'), runsView(scenarios, taught));
     this.#listen();
     this.#listenForFaults();
   }

@@ -53,8 +53,8 @@ async function startRun(figure: HTMLElement): Promise<void> {
   const { scenario, bug: mutant, sequence = '' } = figure.dataset;
   const bug =
     mutant === undefined ? undefined : (await protocolBugs()).find(({ name }) => name === mutant);
-  const story = player.data.stories.find(({ name }) => name === scenario);
-  const script = story ?? bug?.script;
+  const scripted = player.data.scenarios.find(({ name }) => name === scenario);
+  const script = scripted ?? bug?.script;
   const play: Play | undefined = script && (await player.play(script, bug?.code));
   if (play === undefined || play.run.steps.length === 0) {
     figure.className = 'still';
@@ -64,9 +64,9 @@ async function startRun(figure: HTMLElement): Promise<void> {
   const playback = figureOf(JSON.parse(sequence), play, bug?.harm);
   const link = one<HTMLAnchorElement>('figcaption a', figure);
   const onMove = (stop: number): void => {
-    if (story !== undefined)
+    if (scripted !== undefined)
       link.href = writeAddress({
-        story: story.slug,
+        story: scripted.slug,
         step: String((playback.stops[stop] ?? 0) + 1),
       });
   };

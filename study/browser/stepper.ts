@@ -1,6 +1,6 @@
 /** Shows a playback in the markup of page/stepper-view.ts, and handles its controls. */
 import { markup } from '../../harness/conformance/report/markup.ts';
-import type { Arrow } from '../../harness/conformance/report/scene.ts';
+import type { Arrow } from '../../harness/conformance/result/scene.ts';
 import { travelMilliseconds } from '../page/cluster-view.ts';
 import { diagramView, headsView } from '../page/diagram-view.ts';
 import { sequenceView } from '../page/sequence-view.ts';

@@ -3,24 +3,24 @@
  * events, so the same sources give the same runs.
  */
 import fc from 'fast-check';
+import { replay } from '../../harness/conformance/checks/replay.ts';
 import { sharedCache } from '../../harness/conformance/mapping/session.ts';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
+import type { Mutant } from '../../harness/conformance/model/mutant.ts';
+import type { Scenario } from '../../harness/conformance/model/scenario.ts';
 import { historiesMax } from '../../harness/conformance/mutants/check-mutant.ts';
-import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
 import { chosenEvents } from '../../harness/conformance/replay/choices.ts';
 import { Coverage } from '../../harness/conformance/replay/coverage.ts';
 import { plans } from '../../harness/conformance/replay/plan.ts';
-import { failingScenario } from '../../harness/conformance/replay/play-scenario.ts';
-import { replay } from '../../harness/conformance/replay/replay.ts';
+import { failingScenario } from '../../harness/conformance/run/play-scenario.ts';
 import {
   type Checks,
   checksOf,
   runOnce,
   startRun,
   unchecked,
-} from '../../harness/conformance/replay/run.ts';
-import { variationOf } from '../../harness/conformance/replay/variation.ts';
-import type { Scenario } from '../../harness/conformance/scenario.ts';
+} from '../../harness/conformance/run/run.ts';
+import { variationOf } from '../../harness/conformance/run/variation.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
 import type { Script } from '../player/data.ts';
 import { type Bound, eventsOf } from '../player/observe.ts';

@@ -1,8 +1,8 @@
 /** Finds a short run that ends in a bug's harm, and that the correct code passes. A bug without one is not shown. */
 import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
-import type { Model } from '../../harness/conformance/model.ts';
-import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
-import { mayHappen, type Run, startRun } from '../../harness/conformance/replay/run.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
+import type { Mutant } from '../../harness/conformance/model/mutant.ts';
+import { mayHappen, type Run, startRun } from '../../harness/conformance/run/run.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
 import { show } from '../../harness/tla/values/print.ts';

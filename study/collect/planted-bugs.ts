@@ -1,16 +1,17 @@
 /** The named mutants of a model, each with its change, and with a run if one shows its harm. */
-import type { Model } from '../../harness/conformance/model.ts';
+import { defineModel } from '../../harness/conformance/model/define-model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
+import type { Mutant } from '../../harness/conformance/model/mutant.ts';
 import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
-import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
 import {
   applyPatches,
   type Compiler,
   loadCompiler,
 } from '../../harness/conformance/mutants/patch.ts';
 import { transpile } from '../../harness/conformance/mutants/transpile.ts';
-import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
+import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { moduleHost } from '../../harness/files.ts';
-import { type Home, loadFor } from '../../harness/home.ts';
+import { loadFor, type ProjectPaths } from '../../harness/project-paths.ts';
 import type { Bug, ChangedFunction, Patch } from '../player/data.ts';
 import { patchBetween } from '../player/patches.ts';
 import { slugsOf } from '../player/words.ts';
@@ -21,13 +22,13 @@ import { withLineFeeds } from './sources.ts';
 /** Random runs are searched only while the demonstrations show fewer bugs than this. */
 const shownMin = 3;
 
-export async function collectBugs(model: Model, home: Home): Promise<readonly Bug[]> {
+export async function collectBugs(model: Model, project: ProjectPaths): Promise<readonly Bug[]> {
   if (model.mutants.length === 0) return [];
-  const { root = '.', model: file = '' } = home;
-  const host = moduleHost(root, home.load);
+  const { root = '.', model: file = '' } = project;
+  const host = moduleHost(root, project.load);
   const [graph, compiler] = [createModuleGraph(host), await loadCompiler()];
   const modules = await compileModules(file, host.read, compiler);
-  const spec = await loadFor(home, model.replay.config);
+  const spec = await loadFor(project, model.replay.config);
   const slugs = slugsOf(model.mutants.map(({ name }) => name));
   const read = (path: string): string => host.read(path) ?? '';
   const planted = model.mutants.map((mutant) => {
@@ -38,7 +39,7 @@ export async function collectBugs(model: Model, home: Home): Promise<readonly Bu
     for (const each of planted.filter(({ texts, runs }) => texts.size > 0 && !runs.shortRun)) {
       if (find === searched && planted.filter(({ runs }) => runs.shortRun).length >= shownMin)
         break;
-      const faulty = (await graph.load(file, each.texts)).model as Model;
+      const faulty = defineModel((await graph.load(file, each.texts)).model as Model);
       // Faulty code may fail to start, or reach a state in which its model throws. It then has no run.
       orThrown(() => {
         Object.assign(each.runs, find(each.mutant, { faulty, correct: model, spec }, each.runs));

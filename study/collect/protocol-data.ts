@@ -1,9 +1,9 @@
 /** Collects the data of one protocol's page (player/data.ts), except its bugs. */
 import { bind } from '../../harness/conformance/mapping/session.ts';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import { type Compiler, loadCompiler } from '../../harness/conformance/mutants/patch.ts';
 import { filesBelow, moduleHost, pathFrom, textOf } from '../../harness/files.ts';
-import { type Home, loadFor } from '../../harness/home.ts';
+import { loadFor, type ProjectPaths } from '../../harness/project-paths.ts';
 import type { ProtocolData, TaggedFunction } from '../player/data.ts';
 import { compileModules } from './compiled-modules.ts';
 import { readmeParts } from './readme-parts.ts';
@@ -12,20 +12,20 @@ import { sourcesOf } from './sources.ts';
 import { readFunctions } from './tagged-functions.ts';
 import { variableCategories } from './variable-categories.ts';
 
-export async function collectProtocol(model: Model, home: Home): Promise<ProtocolData> {
-  const { root = '.', model: file = '' } = home;
-  const { readme, texts, configs } = sourcesOf(model, home);
+export async function collectProtocol(model: Model, project: ProjectPaths): Promise<ProtocolData> {
+  const { root = '.', model: file = '' } = project;
+  const { readme, texts, configs } = sourcesOf(model, project);
   const compiler = await loadCompiler();
   const modules = await compileModules(file, moduleHost(root).read, compiler);
-  const session = bind(await loadFor(home, model.replay.config), model.mapping, model.replay);
+  const session = bind(await loadFor(project, model.replay.config), model.mapping, model.replay);
   const scripted = scenariosOf(model, session);
   const runs = scripted.map(({ run }) => run);
   const worlds = runs.map(({ initial, steps }) => [initial, ...steps.map(({ after }) => after)]);
   return {
     name: model.name,
     properties: readmeParts(readme, model.name).properties,
-    stories: scripted.map(({ story }) => story),
-    functions: functionsOf(home, compiler),
+    scenarios: scripted.map(({ scenarioData }) => scenarioData),
+    functions: functionsOf(project, compiler),
     actors: actorsIn(runs),
     phases: phasesIn(session, runs, { texts: [...texts] }),
     variables: variableCategories(session, worlds),
@@ -37,7 +37,7 @@ export async function collectProtocol(model: Model, home: Home): Promise<Protoco
 }
 
 function functionsOf(
-  { sources = [], root = '.' }: Home,
+  { sources = [], root = '.' }: ProjectPaths,
   compiler: Compiler,
 ): readonly TaggedFunction[] {
   const files = sources

@@ -3,10 +3,10 @@
  * phases a node has.
  */
 import type { Session } from '../../harness/conformance/mapping/session.ts';
-import type { Model } from '../../harness/conformance/model.ts';
-import { scenarioRuns } from '../../harness/conformance/replay/play-scenario.ts';
-import { histories } from '../../harness/conformance/replay/replay.ts';
-import { checksOf, type Run, unchecked } from '../../harness/conformance/replay/run.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
+import { histories } from '../../harness/conformance/replay/histories.ts';
+import { scenarioRuns } from '../../harness/conformance/run/play-scenario.ts';
+import { checksOf, type Run, unchecked } from '../../harness/conformance/run/run.ts';
 import { show } from '../../harness/tla/values/print.ts';
 import type { Actor, ProtocolData, ScenarioData } from '../player/data.ts';
 import { phasesOf } from '../player/lanes.ts';
@@ -14,7 +14,7 @@ import { isFault } from '../player/options.ts';
 import { slugsOf } from '../player/words.ts';
 
 export interface PlayedScenario {
-  readonly story: ScenarioData;
+  readonly scenarioData: ScenarioData;
   readonly run: Run;
 }
 
@@ -44,7 +44,7 @@ export function scenariosOf(model: Model, session: Session): readonly PlayedScen
   const slugs = slugsOf(played.map(({ name }) => name));
   return played.map(({ name, source, run }, index) => {
     const events = run.steps.map(({ event }) => event);
-    return { run, story: { slug: slugs[index] ?? '', name, source, events } };
+    return { run, scenarioData: { slug: slugs[index] ?? '', name, source, events } };
   });
 }
 

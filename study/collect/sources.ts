@@ -1,6 +1,6 @@
 /** The files of one protocol that its page shows, by their paths in the project. Nothing else is published. */
 import { join, posix } from 'node:path';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
 import {
   configsIn,
@@ -10,7 +10,7 @@ import {
   rootModuleOf,
   textOf,
 } from '../../harness/files.ts';
-import type { Home } from '../../harness/home.ts';
+import type { ProjectPaths } from '../../harness/project-paths.ts';
 import type { ConfigData } from '../player/data.ts';
 
 export interface Sources {
@@ -25,8 +25,8 @@ export interface Sources {
 /** A README may link to any file. Only these kinds are shown, and no hidden ones. */
 const linkable = /^(?!\.|.*\/\.).*\.(tla|cfg|ts|txt)$/;
 
-export function sourcesOf(model: Model, home: Home): Sources {
-  const { specs, sources = [], root = '.' } = home;
+export function sourcesOf(model: Model, project: ProjectPaths): Sources {
+  const { specs, sources = [], root = '.' } = project;
   const nameOf = (path: string): string => {
     const short = pathFrom(root, path);
     return short.startsWith('..') ? `lib/${short.split('/').at(-1)}` : short;
@@ -43,10 +43,10 @@ export function sourcesOf(model: Model, home: Home): Sources {
     .map((path) => pathFrom(root, path));
   const configPaths = configsIn(specs);
   const texts = new Map([
-    ...[...modulesOf(home), ...configPaths].map(
+    ...[...modulesOf(project), ...configPaths].map(
       (path) => [nameOf(path), textOf(path) ?? ''] as const,
     ),
-    ...withImports([...code, home.model ?? ''], read),
+    ...withImports([...code, project.model ?? ''], read),
     ...linked.flatMap((path) => {
       const text = read(path);
       return text === undefined ? [] : [[path, text] as const];
@@ -75,7 +75,7 @@ function sizeOf({ configs }: Model, name: string): Pick<ConfigData, 'states'> {
 }
 
 /** The protocol's own modules, and those of the libraries that they name. */
-function modulesOf({ specs, libraries = [] }: Home): ReadonlySet<string> {
+function modulesOf({ specs, libraries = [] }: ProjectPaths): ReadonlySet<string> {
   const shared = libraries.flatMap(modulesIn).reverse();
   const own = modulesIn(specs);
   const byName = new Map(

@@ -1,9 +1,9 @@
 /** "What is checked", the part of a protocol's reference that is generated from its model. */
 import fc from 'fast-check';
-import type { Model, ModelConfig } from '../../harness/conformance/model.ts';
-import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
-import { inVariation } from '../../harness/conformance/replay/variation.ts';
+import type { Model, ModelConfig } from '../../harness/conformance/model/model.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { orThrown } from '../../harness/conformance/run/step-checker.ts';
+import { inVariation } from '../../harness/conformance/run/variation.ts';
 import { sentence } from '../player/words.ts';
 import { plural } from './text.ts';
 

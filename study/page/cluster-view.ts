@@ -2,7 +2,7 @@
  * The cluster: two rows of nodes with their state inside, and the network between them. Each frame is complete
  * when it stands still. The style sheet adds the motion from the previous one.
  */
-import type { Cell, Row } from '../../harness/conformance/lesson.ts';
+import type { Cell, Row } from '../../harness/conformance/model/lesson.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { Cluster, ClusterNode, Flight, Link, Timer } from '../player/cluster.ts';
 import type { ClientOperation } from '../player/history.ts';

@@ -8,15 +8,17 @@ import { spaced } from './step-view.ts';
 import { wordsMarkup } from './text.ts';
 
 /** The lesson's runs come first. */
-export function runsView(stories: readonly ScenarioData[], taught: readonly string[]): Markup {
+export function runsView(scenarios: readonly ScenarioData[], taught: readonly string[]): Markup {
   const option = ({ slug, name }: ScenarioData) =>
     markup`<option value="${slug}">${sentence(name)}</option>`;
   const group = (label: string, all: readonly ScenarioData[]) =>
     all.length > 0 && markup`<optgroup label="${label}">${all.map(option)}</optgroup>`;
-  const first = taught.flatMap((name) => stories.find((story) => story.name === name) ?? []);
+  const first = taught.flatMap(
+    (name) => scenarios.find((scenario) => scenario.name === name) ?? [],
+  );
   return markup`<option value="" hidden>Choose a run</option>${group('From the lesson', first)}${group(
     'Other scenarios',
-    stories.filter((story) => !first.includes(story)),
+    scenarios.filter((scenario) => !first.includes(scenario)),
   )}`;
 }
 

@@ -1,6 +1,6 @@
 /** The pages that belong to no protocol: the ideas, "How to read TLA+", and the table of guarantees. */
 import { guaranteesOf } from '../../harness/conformance/analysis/guarantees.ts';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import { markup } from '../../harness/conformance/report/markup.ts';
 import type { ConfigData } from '../player/data.ts';
 import { documentOf, neighboursView } from './document.ts';

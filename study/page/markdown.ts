@@ -4,7 +4,7 @@
  */
 import { posix } from 'node:path';
 import { lexer, type MarkedToken, type Token, type Tokens } from 'marked';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { ConfigData } from '../player/data.ts';
 import { readSequence } from '../player/sequence.ts';

@@ -1,8 +1,8 @@
 /** The page of a protocol. Its lesson is readable without any script. The URL selects one of its other views. */
 
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
+import { provenanceOf } from '../../harness/conformance/model/revision.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
-import { provenanceOf } from '../../harness/conformance/revision.ts';
 import { sentence } from '../player/words.ts';
 import { type Entry, placeInBook } from './book.ts';
 import { checksView } from './checks-view.ts';

@@ -169,7 +169,7 @@ export const lockData: ProtocolData = {
     { names: ['MutualExclusionInv'], words: 'At most one client holds the lock.' },
     { names: ['NoStarvationProp'], words: 'A client that waits eventually gets the lock.' },
   ],
-  stories: [],
+  scenarios: [],
   functions: [],
   actors: [],
   phases: [],

@@ -2,8 +2,8 @@
  * Continues a run without the reader: syncs complete, messages arrive in order, clients keep calling, and timers fire
  * when they are due. Unlike settling, it repairs nothing: a crashed node stays down until the reader restarts it.
  */
-import type { Scope } from '../../harness/conformance/model.ts';
-import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
+import type { Scope } from '../../harness/conformance/model/model.ts';
+import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { type Applied, applyDetailed } from '../../harness/simulation/apply.ts';
 import { enabledEvents } from '../../harness/simulation/enabled.ts';
 import type { Event } from '../../harness/simulation/event.ts';

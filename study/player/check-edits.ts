@@ -1,6 +1,6 @@
 /** The checks that a reader can start: the model checker, and histories of the code. They run in a worker. */
-import { replay } from '../../harness/conformance/replay/replay.ts';
-import { variationOf } from '../../harness/conformance/replay/variation.ts';
+import { replay } from '../../harness/conformance/checks/replay.ts';
+import { variationOf } from '../../harness/conformance/run/variation.ts';
 import { check } from '../../harness/tla/check.ts';
 import { describeDiagnostics } from '../../harness/tla/describe-diagnostics.ts';
 import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
@@ -93,7 +93,7 @@ function modelCheck(
 }
 
 async function playScenarios(player: Player, { change, first }: NonNullable<CheckPlan['code']>) {
-  const scripts = [...(first === undefined ? [] : [first]), ...player.data.stories];
+  const scripts = [...(first === undefined ? [] : [first]), ...player.data.scenarios];
   for (const script of scripts) {
     const failed = failureOf(await player.play(script, change));
     if (failed !== undefined) return failed;

@@ -1,6 +1,6 @@
 /** A run as a cluster, in plain data: two rows of nodes, and the messages that travel between them from one stop to the next. */
 import { arrowsOf } from '../../harness/conformance/explain/scene-of-run.ts';
-import type { Arrow } from '../../harness/conformance/report/scene.ts';
+import type { Arrow } from '../../harness/conformance/result/scene.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import { dueTime, isPaused } from '../../harness/simulation/clock.ts';
 import { showValue } from '../../harness/simulation/describe.ts';

@@ -3,7 +3,7 @@
  * the player runs it. All of it is derived from the specification, the code, the model and the
  * README.
  */
-import type { Variation } from '../../harness/conformance/settings.ts';
+import type { Variation } from '../../harness/conformance/model/settings.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 
 /**
@@ -115,7 +115,7 @@ export interface PropertyText {
 
 export interface ProtocolData {
   readonly name: string;
-  readonly stories: readonly ScenarioData[];
+  readonly scenarios: readonly ScenarioData[];
   readonly properties: readonly PropertyText[];
   readonly functions: readonly TaggedFunction[];
   readonly actors: readonly Actor[];

@@ -1,6 +1,6 @@
 /** A run as a space-time diagram, in plain data: a lane for each node that takes part, and a row for each stop. */
 import { sceneOf } from '../../harness/conformance/explain/scene-of-run.ts';
-import type { Arrow } from '../../harness/conformance/report/scene.ts';
+import type { Arrow } from '../../harness/conformance/result/scene.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import type { State } from '../../harness/tla/spec.ts';
 import { type Phase, phasesOf } from './lanes.ts';

@@ -1,8 +1,9 @@
 /** Turns a run of the code into a playback. Only its stops are shown: the steps that matter, or those that a README names. */
-import type { Widget } from '../../harness/conformance/lesson.ts';
+
 import { abstractionOf } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Session } from '../../harness/conformance/mapping/session.ts';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Widget } from '../../harness/conformance/model/lesson.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import { keyOf } from '../../harness/simulation/key.ts';
 import type { World } from '../../harness/simulation/world.ts';

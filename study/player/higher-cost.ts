@@ -1,8 +1,9 @@
 /** The harm of a bug that breaks no guarantee: in its demonstration, one of the lesson's costs is higher than with the correct code. */
-import type { Finding } from '../../harness/conformance/explain/finding.ts';
+
 import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
-import type { Model } from '../../harness/conformance/model.ts';
-import type { Run } from '../../harness/conformance/replay/run.ts';
+import type { Finding } from '../../harness/conformance/mapping/finding.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
+import type { Run } from '../../harness/conformance/run/run.ts';
 
 const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0);
 

@@ -1,7 +1,8 @@
 /** The client history of a world as bars in time, and the operations in it that contradict each other. */
-import type { Finding } from '../../harness/conformance/explain/finding.ts';
-import type { Lesson } from '../../harness/conformance/lesson.ts';
+
 import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
+import type { Finding } from '../../harness/conformance/mapping/finding.ts';
+import type { Lesson } from '../../harness/conformance/model/lesson.ts';
 import { shrinkViolation } from '../../harness/consistency/linearizability/shrink.ts';
 import type { RecordedOperation, World } from '../../harness/simulation/world.ts';
 import { showAsked } from './words.ts';

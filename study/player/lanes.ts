@@ -4,7 +4,7 @@
  * shown.
  */
 import type { Session } from '../../harness/conformance/mapping/session.ts';
-import type { Run } from '../../harness/conformance/replay/run.ts';
+import type { Run } from '../../harness/conformance/run/run.ts';
 import type { State } from '../../harness/tla/spec.ts';
 import { show } from '../../harness/tla/values/print.ts';
 import { argumentAt, imagesOf, isFunction, type Value } from '../../harness/tla/values/value.ts';

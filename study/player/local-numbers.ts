@@ -2,7 +2,7 @@
  * JavaScript engines differ in the last digit of functions such as `Math.pow`. An event names a message by its content, so
  * a run that was recorded in Node could lose a delivery in the browser.
  */
-import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
+import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { apply } from '../../harness/simulation/apply.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';

@@ -2,18 +2,18 @@
  * Plays a run to its end. The harness stops at the first finding, which for a bug is usually a refused step. Here the
  * faulty code goes on, so that the reader sees which properties break next, and what clients lose.
  */
-import { type Finding, violatedInvariant } from '../../harness/conformance/explain/finding.ts';
+import { type Finding, violatedInvariant } from '../../harness/conformance/mapping/finding.ts';
 import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
 import type { Explained, Session } from '../../harness/conformance/mapping/session.ts';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import {
   type Checks,
   checksOf,
   type Run,
   runOnce,
   startRun,
-} from '../../harness/conformance/replay/run.ts';
-import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
+} from '../../harness/conformance/run/run.ts';
+import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { enabledEvents } from '../../harness/simulation/enabled.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';

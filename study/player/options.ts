@@ -1,5 +1,5 @@
 /** The events that could happen next in a state: protocol steps, workload calls and faults. */
-import type { Scope } from '../../harness/conformance/model.ts';
+import type { Scope } from '../../harness/conformance/model/model.ts';
 import { enabledEvents } from '../../harness/simulation/enabled.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { openOperations } from '../../harness/simulation/history.ts';
@@ -38,7 +38,7 @@ export function optionsIn(scope: Scope, world: World): readonly Option[] {
 /** The calls and inputs that can happen now. */
 export function workloadIn(scope: Scope, world: World): readonly Event[] {
   const waiting = new Set(openOperations(world).map(({ process }) => process));
-  return scope.outside(world).filter((event) => {
+  return scope.workload(world).filter((event) => {
     const node = nodeOf(event);
     return world.nodes.get(node)?.up === true && (event.type === 'input' || !waiting.has(node));
   });

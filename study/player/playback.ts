@@ -2,7 +2,7 @@
  * What the stepper shows: a timeline, and a frame for each of its stops. Frames are plain data, so a run of the code
  * and a counterexample of the model checker look alike, and a worker can send either.
  */
-import type { Widget } from '../../harness/conformance/lesson.ts';
+import type { Widget } from '../../harness/conformance/model/lesson.ts';
 import type { ChangeRow } from './changes.ts';
 import type { Cluster } from './cluster.ts';
 import type { ChangedFunction, FindingKind, Passage, TaggedFunction } from './data.ts';

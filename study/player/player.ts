@@ -2,12 +2,14 @@
  * Runs a protocol's precompiled code against its specification, in the browser or in Node. Each tagged function records
  * a mark when it returns a step, so that the page can name the function that ran.
  */
+
 import { bind, sharedCache } from '../../harness/conformance/mapping/session.ts';
-import type { Model } from '../../harness/conformance/model.ts';
+import { defineModel } from '../../harness/conformance/model/define-model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import { stepName } from '../../harness/conformance/mutants/automatic/step-limit.ts';
 import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
-import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
-import { inVariation } from '../../harness/conformance/replay/variation.ts';
+import { orThrown } from '../../harness/conformance/run/step-checker.ts';
+import { inVariation } from '../../harness/conformance/run/variation.ts';
 import { type Applied, applyDetailed } from '../../harness/simulation/apply.ts';
 import { type LoadedSpec, loadSpec } from '../../harness/tla/engine.ts';
 import { memoryResolver } from '../../harness/tla/resolver.ts';
@@ -60,7 +62,7 @@ export function createPlayer(data: ProtocolData, shared: SharedModules): Player 
       models.get(change) ??
       graph
         .load(data.model, patched(modules, change?.patches ?? []), { step })
-        .then((exports) => exports.model as Model);
+        .then((exports) => defineModel(exports.model as Model));
     models.set(change, known);
     return known;
   };

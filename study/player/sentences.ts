@@ -1,5 +1,5 @@
 /** English descriptions of a step, and of the events that could happen next. */
-import type { Lesson } from '../../harness/conformance/lesson.ts';
+import type { Lesson } from '../../harness/conformance/model/lesson.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import { describeEvent } from '../../harness/simulation/describe.ts';
 import type { Event } from '../../harness/simulation/event.ts';

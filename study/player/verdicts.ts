@@ -1,5 +1,5 @@
 /** Findings in the page's words, and the properties of a run as lamps. */
-import { type Finding, summaryOf } from '../../harness/conformance/explain/finding.ts';
+import { type Finding, summaryOf } from '../../harness/conformance/mapping/finding.ts';
 import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
 import type { Falsehood, State } from '../../harness/tla/spec.ts';
 import type { PropertyText } from './data.ts';

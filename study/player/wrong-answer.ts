@@ -1,7 +1,7 @@
 /** A harm that no check states: in a bug's demonstration, a client gets another answer than the correct code gives. */
-import type { Finding } from '../../harness/conformance/explain/finding.ts';
-import type { Model } from '../../harness/conformance/model.ts';
-import type { Run } from '../../harness/conformance/replay/run.ts';
+import type { Finding } from '../../harness/conformance/mapping/finding.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
+import type { Run } from '../../harness/conformance/run/run.ts';
 import { settle } from '../../harness/simulation/settle.ts';
 import { historyOf } from './history.ts';
 

@@ -60,6 +60,6 @@ test.runIf(isWhole)('a share of a thorough run has its part of the automatic mut
   await own.create('tally');
   const model = { ...(await locateModel(join(own.path, 'tally'))), equivalents: {} };
   const options = { thorough: true, share: { index: 1, count: 5 } };
-  const { automatic } = await mutateModel(model, { ...model.home, sources: [] }, options);
+  const { automatic } = await mutateModel(model, { ...model.project, sources: [] }, options);
   expect(automatic?.mutants.length).toBe(Math.ceil((Number(automatic?.generated.spec) - 1) / 5));
 });

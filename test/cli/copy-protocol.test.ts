@@ -49,9 +49,9 @@ test.each(isWhole ? selectedProtocols : ['snapshot-isolation'])(
   'a copy of %s loads, and has every file that its mutants patch',
   async (name) => {
     await own.run('new', name, '--copy');
-    const { mutants, home } = await locateModel(join(own.path, 'models', name));
+    const { mutants, project } = await locateModel(join(own.path, 'models', name));
     const patched = mutants.flatMap(({ code = [] }) => code.map(({ file }) => file));
-    expect(home.root).toBe(own.path);
+    expect(project.root).toBe(own.path);
     expect(patched.filter((file) => !existsSync(join(own.path, file)))).toEqual([]);
   },
 );

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import type { Model } from '../../harness/conformance/model.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
 import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
 import { briefReport } from '../../harness/conformance/report/brief.ts';
-import type { Failure } from '../../harness/conformance/result.ts';
+import type { Failure } from '../../harness/conformance/result/result.ts';
 import { moduleHost } from '../../harness/files.ts';
 import { exitCodes } from '../../scripts/command/exit-codes.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
@@ -41,7 +41,7 @@ test('the edit in the README causes the failure that it shows', async () => {
   const source = readFileSync(join(root, file), 'utf8');
   expect(source.split(from)).toHaveLength(2);
   const located = await locateModel('two-phase-commit');
-  const { model } = await createModuleGraph(moduleHost(root, located.home.load)).load(
+  const { model } = await createModuleGraph(moduleHost(root, located.project.load)).load(
     'models/two-phase-commit/model.ts',
     new Map([[file, source.replace(from, to)]]),
   );
@@ -92,6 +92,7 @@ const contributorPages = [
   'harness/consistency/INVARIANTS.md',
   'harness/simulation/README.md',
   'harness/tla/INVARIANTS.md',
+  'harness/validation/README.md',
   'impl/lib/README.md',
   'impl/runtime/README.md',
   'scripts/README.md',

@@ -1,13 +1,13 @@
 /** Made-up results of a made-up protocol, for what only draws them. */
 
-import type { MutantsResult } from '../../harness/conformance/mutants/mutants-result.ts';
+import type { MutantsResult } from '../../harness/conformance/result/mutants-result.ts';
 import type {
   CheckResult,
   DriveResult,
   RefineResult,
   ReplayResult,
-} from '../../harness/conformance/result.ts';
-import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
+} from '../../harness/conformance/result/result.ts';
+import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
 
 export const passing: CheckResult = {
   config: 'MCLamp.cfg',

@@ -1,7 +1,7 @@
 /** A folder with a specification, for the tests of `validate`. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ValidateResult } from '../../harness/conformance/result.ts';
+import type { ValidateResult } from '../../harness/validation/trace/validate-result.ts';
 import { OwnFolder } from './own-folder.ts';
 
 export class ValidateFolder extends OwnFolder {

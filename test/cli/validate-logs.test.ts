@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { parseTime } from '../../harness/conformance/logs/timestamps.ts';
+import { parseTime } from '../../harness/validation/logs/timestamps.ts';
 import { root } from '../../scripts/repository.ts';
 import { OwnFolder } from './own-folder.ts';
 

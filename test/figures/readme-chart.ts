@@ -1,6 +1,6 @@
 /** Compares a chart of a model's lesson with its text form in the protocol's README. */
 import { readFileSync } from 'node:fs';
-import type { Chart } from '../../harness/conformance/lesson.ts';
+import type { Chart } from '../../harness/conformance/model/lesson.ts';
 import { bars, columns } from './chart.ts';
 
 type Series = ReturnType<Chart['compute']>;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readData, readSource, textOf } from '../../harness/files.ts';
-import { InputError } from '../../harness/home-error.ts';
+import { InputError } from '../../harness/project-file-error.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-files-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,7 +1,7 @@
 /** The quick check of every protocol. In CI the other files of this folder run all of it, so it is not repeated there. */
 import { describe, expect, test } from 'vitest';
-import { historiesShare, quickCheck } from '../../harness/conformance/quick-check.ts';
-import { loadFor } from '../../harness/home.ts';
+import { historiesShare, quickCheck } from '../../harness/conformance/checks/quick-check.ts';
+import { loadFor } from '../../harness/project-paths.ts';
 import { isWhole } from '../effort.ts';
 import { models } from './models.ts';
 
@@ -12,8 +12,8 @@ for (const model of checked)
   describe(model.name, () => {
     test('scenarios, histories, refine and soak find no fault', async () => {
       const specs = {
-        replay: await loadFor(model.home, model.replay.config),
-        refine: await loadFor(model.home, model.refine.config),
+        replay: await loadFor(model.project, model.replay.config),
+        refine: await loadFor(model.project, model.refine.config),
       };
       const { failure, replayed, refined } = quickCheck(model, specs, { explains: true });
       expect(failure?.report).toBeUndefined();

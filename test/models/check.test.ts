@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Model, ModelConfig } from '../../harness/conformance/model.ts';
+import type { Model, ModelConfig } from '../../harness/conformance/model/model.ts';
 import { locateConfig } from '../../harness/files.ts';
 import { checkModel, configsOf } from '../../harness/parts.ts';
 import { parseConfig } from '../../harness/tla/config/config.ts';
@@ -25,8 +25,8 @@ test('verify checks a `thoroughOnly` configuration only with --thorough, and the
   const located = await locateModel('two-phase-commit');
   const [first] = located.configs as [ModelConfig];
   const model = { ...located, configs: [first, { ...first, thoroughOnly: true }] };
-  expect(await checkModel(model, located.home)).toHaveLength(1);
-  expect(await checkModel(model, located.home, { thorough: true })).toHaveLength(2);
+  expect(await checkModel(model, located.project)).toHaveLength(1);
+  expect(await checkModel(model, located.project, { thorough: true })).toHaveLength(2);
   expect(configsOf(model)).toHaveLength(2);
 });
 

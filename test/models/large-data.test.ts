@@ -75,11 +75,11 @@ test.each(stores)('$name', ({ replay, run }) => {
       );
     }
   };
-  const outside = (now: World) => [
+  const workload = (now: World) => [
     ...(run?.operator?.(now) ?? []),
-    ...(run?.outside ?? replay.outside)(now),
+    ...(run?.workload ?? replay.workload)(now),
   ];
-  const writes = offersOf({ ...replay, protocol, outside }, 1)
+  const writes = offersOf({ ...replay, protocol, workload }, 1)
     .map(({ event }) => event)
     .filter((event) => event.type === 'call' && textLength(inflated(contentOf(event), 0)) >= 1e6);
   const stored = (): number =>

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { bind } from '../../harness/conformance/mapping/session.ts';
-import { scenarioRuns } from '../../harness/conformance/replay/play-scenario.ts';
-import { allHistories } from '../../harness/conformance/replay/replay.ts';
-import { checksOf } from '../../harness/conformance/replay/run.ts';
-import { loadFor } from '../../harness/home.ts';
+import { allHistories } from '../../harness/conformance/replay/histories.ts';
+import { scenarioRuns } from '../../harness/conformance/run/play-scenario.ts';
+import { checksOf } from '../../harness/conformance/run/run.ts';
+import { loadFor } from '../../harness/project-paths.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
 import { historyOf } from '../../study/player/history.ts';
@@ -20,7 +20,7 @@ describe.runIf(isWhole).each(selectedProtocols)('%s', (name) => {
     const model = await locateModel(name);
     const { picture } = model.lesson ?? {};
     if (picture === undefined) throw new Error('every bundled protocol needs `lesson.picture`');
-    const spec = await loadFor(model.home, model.replay.config);
+    const spec = await loadFor(model.project, model.replay.config);
     const session = bind(spec, model.mapping, model.replay);
     const runs = [
       ...scenarioRuns(session, checksOf(model), model),

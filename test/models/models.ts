@@ -3,7 +3,7 @@
  * same way. Nothing here knows one by name.
  */
 import { expect } from 'vitest';
-import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
+import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
 import type { Part } from '../../harness/verify.ts';
 import { type LocatedModel, locateModel } from '../../scripts/models/located-model.ts';
 import { partLines } from '../../scripts/verify/protocol-report.ts';

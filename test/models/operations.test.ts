@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Scope } from '../../harness/conformance/model.ts';
+import type { Scope } from '../../harness/conformance/model/model.ts';
 import { type Given, type Offer, offersOf } from '../../harness/conformance/replay/offers.ts';
 import { apply, applyAll } from '../../harness/simulation/apply.ts';
 import type { Event } from '../../harness/simulation/event.ts';
@@ -127,10 +127,10 @@ describe.each(models)('$name', (model) => {
 
   test('every call and input that the model offers is valid', () => {
     const scopes: Scope[] = [model.replay, model.refine, ...(model.refineAlso ?? [])];
-    const { outside = model.replay.outside, operator = () => [] } = model.run ?? {};
+    const { workload = model.replay.workload, operator = () => [] } = model.run ?? {};
     const real = model.run?.protocol?.() ?? protocol;
-    const both = (world: World): readonly Event[] => [...operator(world), ...outside(world)];
-    scopes.push({ ...model.replay, protocol: real, outside: both });
+    const both = (world: World): readonly Event[] => [...operator(world), ...workload(world)];
+    scopes.push({ ...model.replay, protocol: real, workload: both });
     expect([typeof real.validateOperation, typeof protocol.validateOperation]).toEqual([
       'function',
       'function',

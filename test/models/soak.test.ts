@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { soakModel } from '../../harness/conformance/soak/soak.ts';
+import { soakModel } from '../../harness/conformance/checks/soak.ts';
 import { reproduceSoak } from '../../scripts/soak/soak-report.ts';
 import { isWhole } from '../effort.ts';
 import { expectNothingToReproduce, models } from './models.ts';

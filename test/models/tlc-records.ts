@@ -9,7 +9,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { CheckResult } from '../../harness/conformance/result.ts';
+import type { CheckResult } from '../../harness/conformance/result/result.ts';
 import { locateConfig, modulesIn } from '../../harness/files.ts';
 import { tokenize } from '../../harness/tla/config/tokens.ts';
 import { findModules } from '../../harness/tla/syntax/mask.ts';

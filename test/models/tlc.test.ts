@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { withExpectation } from '../../harness/conformance/expectation.ts';
-import type { Model } from '../../harness/conformance/model.ts';
-import type { CheckResult } from '../../harness/conformance/result.ts';
+import type { Model } from '../../harness/conformance/model/model.ts';
+import { withExpectation } from '../../harness/conformance/result/expectation.ts';
+import type { CheckResult } from '../../harness/conformance/result/result.ts';
 import { runEngine } from '../../scripts/engine/engine.ts';
 import { modelTargets, type Target } from '../../scripts/engine/target.ts';
 import { specFolder } from '../../scripts/repository.ts';

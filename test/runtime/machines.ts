@@ -109,7 +109,7 @@ export async function simulatedMachine(): Promise<Machine> {
   };
 }
 
-const patienceMillis = 30_000;
+const timeoutMillis = 30_000;
 
 export async function realMachine(
   network: Pick<NodeOptions, 'isDatagram' | 'departures'> = {},
@@ -139,7 +139,7 @@ export async function realMachine(
     },
     isUp: (node) => !halted.has(node),
     async state(node, isAll = () => true) {
-      const end = performance.now() + patienceMillis;
+      const end = performance.now() + timeoutMillis;
       const now = (): Told => nodes.get(node)?.state as Told;
       while (!isAll(now()) && performance.now() < end) {
         await new Promise((resolve) => setTimeout(resolve, 5));

@@ -95,9 +95,9 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
 
   test('plays every scenario to its end without a failure', async () => {
     await follow(page, '#view=explore');
-    const stories = await attributesOf(page, '#runs optgroup option', 'value');
-    expect(stories.length).toBeGreaterThan(0);
-    for (const story of stories) {
+    const scenarios = await attributesOf(page, '#runs optgroup option', 'value');
+    expect(scenarios.length).toBeGreaterThan(0);
+    for (const story of scenarios) {
       await follow(page, `#story=${story}&step=9999`);
       expect([
         story,

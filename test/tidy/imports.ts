@@ -1,6 +1,6 @@
 /**
- * Who may import whom (ARCHITECTURE.md, import rules). Type imports count: a contract that cannot be read without another
- * room is not a wall. Specifiers that are computed at run time are not seen; only scripts/ has any.
+ * Who may import whom (ARCHITECTURE.md, import rules). Type imports count.
+ * Specifiers that are computed at run time are not seen; only scripts/ has any.
  */
 import { posix } from 'node:path';
 import { ts } from 'ts-morph';
@@ -34,45 +34,46 @@ function readImports(tree: Tree): readonly Import[] {
 }
 
 /** `harness/tla`, `impl/raft`, `models`: the unit that may or may not be imported. */
-function roomOf(path: string): string {
+function partOf(path: string): string {
   const [first = '', second = '', third] = path.split('/');
   // Each part of the shared library stands alone, so that one part may build on a protocol that uses another.
   if (first === 'impl' && second === 'lib') return `impl/lib/${third}`;
-  const isRoom = (first === 'harness' || first === 'impl') && third !== undefined;
-  return isRoom ? `${first}/${second}` : first;
+  const isPart = (first === 'harness' || first === 'impl') && third !== undefined;
+  return isPart ? `${first}/${second}` : first;
 }
 
-const closedRooms = ['harness/tla', 'harness/simulation', 'harness/consistency'];
-const openRooms = ['scripts', 'study', 'test', 'bench', 'bin', 'vitest.config.ts'];
+const closedParts = ['harness/tla', 'harness/simulation', 'harness/consistency'];
+const openParts = ['scripts', 'study', 'test', 'bench', 'bin', 'vitest.config.ts'];
 
 /** May a file import another one of the repository? */
 function allows(from: string, to: string): boolean {
-  const [room, other] = [roomOf(from), roomOf(to)];
-  // Nobody needs the study site but its verb.
-  if (other === 'study') return ['study', 'test'].includes(room) || from === 'scripts/site.ts';
-  if (openRooms.includes(room)) return true;
+  const [part, other] = [partOf(from), partOf(to)];
+  // Only its command imports the study site.
+  if (other === 'study') return ['study', 'test'].includes(part) || from === 'scripts/site.ts';
+  if (openParts.includes(part)) return true;
   if (to === 'impl/protocol.ts' || to === 'impl/adapter.ts') return true;
   // The simulator holds programs to the runtime's own encoding.
-  if (to === 'impl/runtime/cbor.ts' && room === 'harness/simulation') return true;
-  // What a text of JSON means is no room's own.
+  if (to === 'impl/runtime/cbor.ts' && part === 'harness/simulation') return true;
+  // All parts share one JSON parser.
   if (to === 'harness/json.ts') return from.startsWith('harness/');
-  if (room.startsWith('impl')) {
-    return room === 'impl/runtime'
+  if (part.startsWith('impl')) {
+    return part === 'impl/runtime'
       ? other.startsWith('impl')
       : other.startsWith('impl') && other !== 'impl/runtime';
   }
-  if (closedRooms.includes(room)) return other === room;
-  if (room === 'harness/conformance') return other.startsWith('harness/');
-  if (room === 'harness') return other.startsWith('harness');
+  if (closedParts.includes(part)) return other === part;
+  if (part === 'harness/conformance') return [part, ...closedParts].includes(other);
+  if (part === 'harness/validation') return other.startsWith('harness/');
+  if (part === 'harness') return other.startsWith('harness');
   // `lockstep/concurrent` needs `node:` modules, so it is outside the harness. It builds on the harness, never the reverse.
-  if (room === 'concurrent') return other === room || other.startsWith('harness');
+  if (part === 'concurrent') return other === part || other.startsWith('harness');
   if (from === 'examples/api.ts')
     return ['concurrent/concurrent.ts', 'harness/system.ts'].includes(to);
   if (['models/api.ts', 'examples/model-api.ts'].includes(from))
     return to === 'harness/model-api.ts';
-  if (room === 'examples') return other === room;
+  if (part === 'examples') return other === part;
   // Bundled models are examples to copy, so they reach the harness only as `lockstep/model`.
-  if (room === 'models') return /^(models|impl)/.test(other) && other !== 'impl/runtime';
+  if (part === 'models') return /^(models|impl)/.test(other) && other !== 'impl/runtime';
   return false;
 }
 
@@ -82,8 +83,29 @@ export function importDirection(tree: Tree): readonly Finding[] {
     .map(({ from, to, line }) => ({
       path: from,
       line,
-      message: `${roomOf(from)} must not import ${to}`,
+      message: `${partOf(from)} must not import ${to}`,
     }));
+}
+
+/** The folders of harness/conformance, from the lowest layer to the highest. */
+const layers = [
+  ...['lib', 'model', 'result', 'mapping', 'run', 'shrink'],
+  ...['replay', 'fuzz', 'refine', 'drive', 'soak'],
+  ...['explain', 'checks', 'mutants', 'analysis', 'unchecked', 'report', 'api.ts'],
+];
+
+/** Each folder imports only those below it, so there is no cycle between them. */
+export function importLayers(tree: Tree): readonly Finding[] {
+  const pattern = /^harness\/conformance\/.*\.ts$/;
+  const level = (path: string): number => layers.indexOf(path.split('/')[2] ?? '');
+  const loose = filesLike(tree, pattern).filter(([path]) => level(path) < 0);
+  const upward = importsOf(tree).filter(
+    ({ from, to }) => pattern.test(from) && pattern.test(to) && level(to) > level(from),
+  );
+  return [
+    ...loose.map(([path]) => ({ path, message: 'belongs to no layer' })),
+    ...upward.map(({ from, to, line }) => ({ path: from, line, message: `${to} is above it` })),
+  ];
 }
 
 /** `node:` and packages, where there is no I/O: the harness also runs in a browser, protocols run anywhere. */
@@ -91,7 +113,7 @@ export function nodeImports(tree: Tree): readonly Finding[] {
   return importsOf(tree)
     .filter(({ inside }) => !inside)
     .filter(({ from, to }) => {
-      if (from.startsWith('impl/')) return roomOf(from) !== 'impl/runtime';
+      if (from.startsWith('impl/')) return partOf(from) !== 'impl/runtime';
       if (from.startsWith('models/')) return to !== 'lockstep/model';
       return to.startsWith('node:') && from.startsWith('harness/') && from !== 'harness/files.ts';
     })
@@ -103,7 +125,7 @@ export function importCycles(tree: Tree): readonly Finding[] {
   const files = edges(importsOf(tree), (path) => path);
   const protocols = edges(
     importsOf(tree).filter(({ from, to }) => from.startsWith('impl/') && to.startsWith('impl/')),
-    roomOf,
+    partOf,
   );
   return [...cyclesOf(files), ...cyclesOf(protocols)].map((cycle) => ({
     path: cycle[0] ?? '',

@@ -80,7 +80,7 @@ export function specTags(tree: Tree): readonly Finding[] {
   });
 }
 
-export function actionsRealised(tree: Tree): readonly Finding[] {
+export function actionsImplemented(tree: Tree): readonly Finding[] {
   const tags = tagsOf(tree);
   return [...new Set(tags.map(({ protocol }) => protocol))].flatMap((protocol) => {
     const modules = modulesOf(tree, protocol);

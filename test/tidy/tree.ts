@@ -49,3 +49,13 @@ export function filesLike(tree: Tree, pattern: RegExp): readonly (readonly [stri
 export function lineAt(text: string, position: number): number {
   return text.slice(0, position).split('\n').length;
 }
+
+export interface Case {
+  readonly title: string;
+  readonly rule: Rule;
+  /** Breaks the rule; the findings are what must be said. */
+  readonly planted: Readonly<Record<string, string>>;
+  readonly findings: readonly string[];
+  /** Keeps it, and comes close. */
+  readonly clean: Readonly<Record<string, string>>;
+}

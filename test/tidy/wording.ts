@@ -44,3 +44,17 @@ export function retiredWords(tree: Tree): readonly Finding[] {
     );
   });
 }
+
+const retiredName =
+  /\b(?:const|let|function\*?|class|interface|type) (\w*(?:(?<![Hh]i)[Ss]tor(?:y|ies)|[Bb]itten|[Ee]xcuse|[Rr]ealised|[Gg]uilty|[Cc]omplaint|Home)\w*)/g;
+
+/** The same for declarations in the code. Fields are exempt, because those of `--json` are released. */
+export function retiredNames(tree: Tree): readonly Finding[] {
+  return filesLike(tree, /^(?:harness|scripts|study)\/.*\.ts$/).flatMap(([path, text]) =>
+    [...text.matchAll(retiredName)].map((match) => ({
+      path,
+      line: lineAt(text, match.index),
+      message: `${match[1]}: use the manual's word`,
+    })),
+  );
+}

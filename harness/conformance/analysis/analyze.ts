@@ -1,10 +1,10 @@
 /** `analyze`: what can be computed from a model about its failures, leaks and scaling. See docs/soak.md. */
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
-import { type ReportOptions, verdictOfFailure } from '../explain/failure.ts';
-import type { Model } from '../model.ts';
-import { defaultSeed } from '../replay/replay.ts';
-import { type OnProgress, type Verdict, worst } from '../result.ts';
+import type { ReportOptions } from '../explain/failure.ts';
+import type { Model } from '../model/model.ts';
+import { type OnProgress, type Verdict, verdictOfFailure, worst } from '../result/result.ts';
+import { defaultSeed } from '../run/rounds.ts';
 import { type Plan, planOf } from '../soak/plan.ts';
 import { SoakError } from '../soak/soak-error.ts';
 import { validateScope } from '../soak/validate-scope.ts';

@@ -9,13 +9,14 @@ import type { Event } from '../../simulation/event.ts';
 import type { Fault } from '../../simulation/fault.ts';
 import type { Spec } from '../../tla/spec.ts';
 import type { ReportOptions } from '../explain/failure.ts';
-import type { Model } from '../model.ts';
+import { shrinkAndReport } from '../explain/shrink-and-report.ts';
+import type { Model } from '../model/model.ts';
 import { Coverage } from '../replay/coverage.ts';
 import { plans } from '../replay/plan.ts';
-import { shrinkAndReport } from '../replay/replay.ts';
-import { type Run, startRun, unchecked } from '../replay/run.ts';
-import { play, type Stage, stageOf } from '../replay/stage.ts';
-import type { Failure, OnProgress } from '../result.ts';
+import { play } from '../replay/play.ts';
+import type { Failure, OnProgress } from '../result/result.ts';
+import { type Run, startRun, unchecked } from '../run/run.ts';
+import { type Stage, stageOf } from '../run/stage.ts';
 
 /** The results for one kind of fault, such as `lose Commit` or `fail sync`. */
 export interface ErrorPath {

@@ -1,9 +1,9 @@
 /** A run of a soak's cluster and load that only measures: it has no phases, no faults of its own and no checks. */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { RecordedOperation } from '../../simulation/world.ts';
+import type { SoakScope } from '../model/soak-scope.ts';
 import { limitOf, type Plan } from '../soak/plan.ts';
 import { Session } from '../soak/session.ts';
-import type { SoakScope } from '../soak/soak-scope.ts';
 
 /** An experiment needed more events than a run of the soak may have. */
 export class TooManyEvents extends Error {}

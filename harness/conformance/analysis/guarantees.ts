@@ -1,5 +1,5 @@
 /** What a model guarantees, read from the parts of it that `verify` checks. */
-import type { Model } from '../model.ts';
+import type { Model } from '../model/model.ts';
 import { lastingFaultsOf } from '../soak/plan.ts';
 
 export interface Guarantees {

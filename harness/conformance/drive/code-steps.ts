@@ -10,8 +10,8 @@ import type { World } from '../../simulation/world.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { State } from '../../tla/spec.ts';
 import { isInterrupted, MappingError } from '../mapping/dictionary.ts';
-import type { Allowed, Explained, Session } from '../mapping/session.ts';
-import { type Edge, edgeKey } from '../refine/edges.ts';
+import type { Explained, Session } from '../mapping/session.ts';
+import type { Edge } from '../refine/edges.ts';
 import { eventsIn } from '../refine/worlds.ts';
 
 export interface Option {
@@ -72,17 +72,6 @@ function isModelError(error: unknown): boolean {
 export function takes({ answer }: Option, edge: Edge): boolean {
   if (answer.kind !== 'actions') return false;
   return answer.actions[0]?.name === edge.action && answer.path[1] === edge.target;
-}
-
-/** The source and key of each edge that an allowed step takes: one for each of its actions. */
-export function edgesTaken(
-  session: Session,
-  { actions, path }: Allowed,
-): readonly { readonly source: State; readonly key: string }[] {
-  return actions.map(({ name }, index) => ({
-    source: path[index] as State,
-    key: edgeKey(session.states, name, path[index + 1] as State),
-  }));
 }
 
 export interface StutterWorld extends Options {

@@ -8,8 +8,9 @@ import { numberedWorldKeys } from '../../simulation/key.ts';
 import type { World } from '../../simulation/world.ts';
 import type { State } from '../../tla/spec.ts';
 import type { Session } from '../mapping/session.ts';
+import { edgesTaken } from '../mapping/session.ts';
 import type { Edge } from '../refine/edges.ts';
-import { edgesTaken, type Option, optionsIn } from './code-steps.ts';
+import { type Option, optionsIn } from './code-steps.ts';
 import type { SpecGraph } from './spec-graph.ts';
 
 export interface Cover {

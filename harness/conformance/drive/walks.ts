@@ -8,10 +8,11 @@ import fc from 'fast-check';
 import type { Event } from '../../simulation/event.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Session } from '../mapping/session.ts';
-import { type Edge, edgeKey, edgesFrom } from '../refine/edges.ts';
+import { edgeKey } from '../mapping/state-table.ts';
+import { type Edge, edgesFrom } from '../refine/edges.ts';
 import { eventsIn } from '../refine/worlds.ts';
-import { type Checks, type OpenRun, type Run, startRun } from '../replay/run.ts';
-import type { WalksResult } from '../result.ts';
+import type { WalksResult } from '../result/result.ts';
+import { type Checks, type OpenRun, type Run, startRun } from '../run/run.ts';
 import { type Option, optionFor, type StutterWorld, stutterWorlds, takes } from './code-steps.ts';
 import { type Asked, untaken } from './why-not.ts';
 

@@ -8,12 +8,11 @@ import { describeEvent } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Spec } from '../../tla/spec.ts';
-import { stateLines } from '../explain/explain.ts';
 import { type NamedAction, showAction } from '../mapping/dictionary.ts';
-import { differences } from '../mapping/difference.ts';
+import { differences, stateLines } from '../mapping/difference.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Edge } from '../refine/edges.ts';
-import type { UntakenEdge } from '../result.ts';
+import type { UntakenEdge } from '../result/result.ts';
 import { type Option, optionsIn } from './code-steps.ts';
 
 /** The number of worlds of the state that are examined. */

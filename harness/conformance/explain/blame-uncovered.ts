@@ -1,6 +1,6 @@
 /** Assigns blame for a step that the specification allows and the code cannot take. See decide-blame.ts. */
 import type { Session } from '../mapping/session.ts';
-import type { Model } from '../model.ts';
+import type { Model } from '../model/model.ts';
 import type { Edge } from '../refine/edges.ts';
 import { describeConsequence, findInSeparateRun } from './consequence.ts';
 import { type Blame, type Means, undecided } from './decide-blame.ts';

@@ -8,15 +8,15 @@ import type { Applied } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { Session } from '../mapping/session.ts';
-import type { Model } from '../model.ts';
+import type { Model } from '../model/model.ts';
 import { chosenEvents } from '../replay/choices.ts';
 import { Coverage } from '../replay/coverage.ts';
 import { plans } from '../replay/plan.ts';
-import { failingScenario } from '../replay/play-scenario.ts';
-import { type Checks, checksOf, type Run, startRun } from '../replay/run.ts';
-import { shrink } from '../replay/shrink.ts';
-import { shrinkersOf } from '../replay/shrink-simplify.ts';
-import { type IsOver, until } from './investigation.ts';
+import { failingScenario } from '../run/play-scenario.ts';
+import { type Checks, checksOf, type Run, startRun } from '../run/run.ts';
+import { type IsOver, until } from '../shrink/investigation.ts';
+import { shrink } from '../shrink/shrink.ts';
+import { shrinkersOf } from '../shrink/shrink-simplify.ts';
 
 /** A run of the code that fails a check other than the comparison with the spec's actions. */
 export interface Consequence {

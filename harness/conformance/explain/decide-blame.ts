@@ -20,15 +20,15 @@
  */
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { Spec } from '../../tla/spec.ts';
+import { type Finding, summaryOf } from '../mapping/finding.ts';
 import { remarksOnRecords, withFunctions } from '../mapping/record-or-function.ts';
 import { bind, type Forbidden, type Session } from '../mapping/session.ts';
-import { hasSpecification } from '../no-specification.ts';
-import { failingScenario } from '../replay/play-scenario.ts';
-import { type Checks, type Run, runOnce } from '../replay/run.ts';
-import type { BlameSummary } from './blame.ts';
+import { hasSpecification } from '../model/no-specification.ts';
+import type { BlameSummary } from '../result/blame.ts';
+import { failingScenario } from '../run/play-scenario.ts';
+import { type Checks, type Run, runOnce } from '../run/run.ts';
+import { type Investigation, type IsOver, until } from '../shrink/investigation.ts';
 import { type Consequence, describeConsequence, findConsequence } from './consequence.ts';
-import { type Finding, summaryOf } from './finding.ts';
-import { type Investigation, type IsOver, until } from './investigation.ts';
 import { isAlwaysMisnamed } from './misnamed-step.ts';
 import { sameStep } from './nearest-steps.ts';
 import { ifDefined, searchViolation, statesMax } from './search-violation.ts';

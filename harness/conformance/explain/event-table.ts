@@ -4,14 +4,14 @@
  */
 import type { Applied } from '../../simulation/apply.ts';
 import { alignColumns, describeEvent, describeStep, timeCell } from '../../simulation/describe.ts';
+import { cut, screenColumns } from '../lib/text.ts';
 import { isInterrupted, type NamedAction } from '../mapping/dictionary.ts';
+import { showSequence } from '../mapping/finding.ts';
 import type { Explained, Session } from '../mapping/session.ts';
-import { hasSpecification } from '../no-specification.ts';
-import type { Run } from '../replay/run.ts';
-import { showSequence } from './finding.ts';
+import { hasSpecification } from '../model/no-specification.ts';
+import type { Run } from '../run/run.ts';
 import type { FunctionOf } from './function-of-action.ts';
 import { actionsWithoutCrash } from './interrupted-steps.ts';
-import { cut, screenColumns } from './text.ts';
 
 /** The cells of a row between the event and its effects. */
 interface Middle {

@@ -10,7 +10,7 @@ import { MappingError } from '../mapping/dictionary.ts';
 import type { Forbidden, Session } from '../mapping/session.ts';
 import { chosenSteps } from '../replay/choices.ts';
 import { plans } from '../replay/plan.ts';
-import { type IsOver, until } from './investigation.ts';
+import { type IsOver, until } from '../shrink/investigation.ts';
 import { sameStep } from './nearest-steps.ts';
 
 const historiesMax = 30;

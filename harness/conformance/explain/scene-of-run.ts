@@ -1,13 +1,13 @@
-/** Converts a run to the data from which its diagrams are drawn. See report/scene.ts. */
+/** Converts a run to the data from which its diagrams are drawn. See result/scene.ts. */
 import type { Envelope, NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { describeEvent, describeStep, showValue } from '../../simulation/describe.ts';
 import { keyOf } from '../../simulation/key.ts';
 import type { RecordedOperation } from '../../simulation/world.ts';
+import { showSequence } from '../mapping/finding.ts';
 import type { Explained, Session } from '../mapping/session.ts';
-import type { Run } from '../replay/run.ts';
-import type { Arrow, Scene, SceneStep, Stretch } from '../report/scene.ts';
-import { showSequence } from './finding.ts';
+import type { Arrow, Scene, SceneStep, Stretch } from '../result/scene.ts';
+import type { Run } from '../run/run.ts';
 import type { FunctionOf } from './function-of-action.ts';
 import { actionsWithoutCrash } from './interrupted-steps.ts';
 import type { SourcePlace } from './spec-tags.ts';

@@ -2,7 +2,7 @@
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import { codeOf } from '../../tla/values/intern.ts';
-import type { IsOver } from './investigation.ts';
+import type { IsOver } from '../shrink/investigation.ts';
 
 /** The budget of a search, in states. */
 export const statesMax = 4_000;

@@ -2,10 +2,11 @@
  * Checks whether the specification still satisfies its own properties, by model-checking its small configurations
  * again. A bug in the code cannot affect them, so an unexpected result is the specification's fault.
  */
-import { differencesFrom } from '../expectation.ts';
-import type { ModelConfig } from '../model.ts';
-import type { CheckResult } from '../result.ts';
-import { type IsOver, until } from './investigation.ts';
+
+import type { ModelConfig } from '../model/model.ts';
+import { differencesFrom } from '../result/expectation.ts';
+import type { CheckResult } from '../result/result.ts';
+import { type IsOver, until } from '../shrink/investigation.ts';
 
 /** Checks one configuration of the model, up to `statesMax` states. Returns undefined if the file is missing. */
 export type CheckConfig = (config: string, statesMax: number) => CheckResult | undefined;

@@ -4,7 +4,7 @@
  */
 import { crashCount } from '../../simulation/enabled.ts';
 import type { Feature } from '../replay/features.ts';
-import type { Random } from '../soak/random.ts';
+import type { Random } from '../run/random.ts';
 import { type View, views } from './abstract-states.ts';
 import type { Place } from './walk.ts';
 

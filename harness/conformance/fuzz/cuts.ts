@@ -1,6 +1,6 @@
 /** Cuts hold messages back. A message may be late on any link, so a cut needs no fault of the scope. */
 import type { Envelope, NodeId, Protocol } from '../../../impl/protocol.ts';
-import type { Random } from '../soak/random.ts';
+import type { Random } from '../run/random.ts';
 import type { Mix } from './mix.ts';
 
 /** Whether the message is held. The answer for a message never changes. */

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../impl/protocol.ts';
 import { openOperation } from '../../simulation/history.ts';
 import type { World } from '../../simulation/world.ts';
-import type { Random } from '../soak/random.ts';
+import type { Random } from '../run/random.ts';
 import { type Cut, isolating, noCut, serversOf } from './cuts.ts';
 import { isAnswered, type Route, type Walk } from './walk.ts';
 

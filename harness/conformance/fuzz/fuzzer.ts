@@ -6,17 +6,17 @@
  */
 import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';
-import type { Model } from '../model.ts';
-import { hasSpecification } from '../no-specification.ts';
+import type { Model } from '../model/model.ts';
+import { hasSpecification } from '../model/no-specification.ts';
 import type { Feature } from '../replay/features.ts';
-import { allHistories } from '../replay/replay.ts';
-import { checksOf, type Run, runEvents } from '../replay/run.ts';
-import { type Stage, stageOf } from '../replay/stage.ts';
-import { inVariation } from '../replay/variation.ts';
+import { allHistories } from '../replay/histories.ts';
 import { drawSetting, type Staged } from '../replay/varied-histories.ts';
-import { createRandom, type Random } from '../soak/random.ts';
+import { noCounts } from '../result/fuzz-result.ts';
+import { createRandom, type Random } from '../run/random.ts';
+import { checksOf, type Run, runEvents } from '../run/run.ts';
+import { type Stage, stageOf } from '../run/stage.ts';
+import { inVariation } from '../run/variation.ts';
 import { canExplore, Explorer, type Outcome } from './explorer.ts';
-import { noCounts } from './fuzz-result.ts';
 import { preemptions } from './preemptions.ts';
 import { restore, type StoredCorpus, stored } from './stored-corpus.ts';
 import { eventsOf } from './trail.ts';

@@ -2,7 +2,7 @@
  * The mix of a walk: how often it makes each kind of decision (swarm testing). A bug often needs one unusual decision
  * several times, so a walk tends to keep the mix that has reached its first world.
  */
-import type { Random } from '../soak/random.ts';
+import type { Random } from '../run/random.ts';
 
 const choices = {
   // The weights of the disturbances.

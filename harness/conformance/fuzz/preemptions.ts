@@ -7,7 +7,7 @@ import type { NodeId } from '../../../impl/protocol.ts';
 import { enabledTimers } from '../../simulation/enabled.ts';
 import { openOperation } from '../../simulation/history.ts';
 import type { World } from '../../simulation/world.ts';
-import type { Random } from '../soak/random.ts';
+import type { Random } from '../run/random.ts';
 import { type Cut, isolating, noCut } from './cuts.ts';
 import type { Explorer, Outcome } from './explorer.ts';
 import { read } from './final-reads.ts';

@@ -4,8 +4,8 @@
  */
 import { crashPointsOf, enabledEvents } from '../../simulation/enabled.ts';
 import { sameData } from '../../simulation/same.ts';
-import { unlessThrown } from '../replay/what-if.ts';
-import { clockFaults } from '../timed/clock-scope.ts';
+import { clockFaults } from '../model/timed/clock-scope.ts';
+import { unlessThrown } from '../run/what-if.ts';
 import type { Explorer } from './explorer.ts';
 import type { Move, Trail } from './trail.ts';
 import type { Place, Walk } from './walk.ts';
@@ -73,7 +73,7 @@ function offered(walk: Walk, given: unknown): Move | undefined {
   const faults = scope.faults.filter((fault) => fault !== 'crash in the middle of a step');
   const event =
     among(enabledEvents(world, { ...scope, faults }), whole) ??
-    among([...scope.outside(world), ...clockFaults(world, scope, () => 0.5).flat()], whole);
+    among([...scope.workload(world), ...clockFaults(world, scope, () => 0.5).flat()], whole);
   if (event === undefined || crashAfter === undefined) return event;
   return among(unlessThrown(() => crashPointsOf(world, event, scope)) ?? [], given);
 }

@@ -1,11 +1,13 @@
 /** Adds up the rounds of a search. */
-import type { Model } from '../model.ts';
-import { hasSpecification } from '../no-specification.ts';
-import { verdictOf } from '../replay/replay.ts';
-import type { Failure } from '../result.ts';
+
+import type { Model } from '../model/model.ts';
+import { hasSpecification } from '../model/no-specification.ts';
+import type { Feature } from '../replay/features.ts';
+import { type FuzzCounts, type FuzzResult, noCounts } from '../result/fuzz-result.ts';
+import type { Failure } from '../result/result.ts';
+import { verdictOf } from '../result/result.ts';
 import { canExplore } from './explorer.ts';
-import type { FuzzRound } from './fuzz.ts';
-import { type FuzzCounts, type FuzzResult, noCounts } from './fuzz-result.ts';
+import type { StoredCorpus } from './stored-corpus.ts';
 
 /** Collects rounds as they end, so that a long search does not keep them. */
 export class FuzzTally {
@@ -47,4 +49,15 @@ export class FuzzTally {
       ...(failure === undefined ? { shortfalls } : { shortfalls: [], failure }),
     };
   }
+}
+
+export interface FuzzRound {
+  readonly counts: FuzzCounts;
+  /** The time of the search, without shrinking. */
+  readonly seconds: number;
+  /** Each abstract state that was reached, with the second at which it first was. */
+  readonly states: readonly (readonly [state: Feature, seconds: number])[];
+  /** Absent if the search ended before it had restored the given corpora. */
+  readonly corpus?: StoredCorpus;
+  readonly failure?: Failure;
 }

@@ -2,9 +2,9 @@
 import { keyOf } from '../../simulation/key.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { isConfigurable, withGivenConstants } from '../../tla/variants.ts';
-import type { Scope } from '../model.ts';
+import type { Mapping } from '../model/mapping.ts';
+import type { Scope } from '../model/model.ts';
 import { ModelError } from './dictionary.ts';
-import type { Mapping } from './mapping.ts';
 
 /** `Module!Name` is a constant only for the mapping of that module. */
 export function constantName(key: string, { module }: Mapping): string {

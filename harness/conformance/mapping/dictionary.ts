@@ -9,14 +9,14 @@ import type { Spec } from '../../tla/spec.ts';
 import { codeOf, intern } from '../../tla/values/intern.ts';
 import { show } from '../../tla/values/print.ts';
 import type { Value } from '../../tla/values/value.ts';
+import { placesIn } from '../lib/stack-places.ts';
 import {
   inferred,
   type Mapped,
   type Mapping,
   type MappingContext,
   type SpecAction,
-} from './mapping.ts';
-import { placesIn } from './stack-places.ts';
+} from '../model/mapping.ts';
 
 /** A spec action with its arguments as values. */
 export interface NamedAction {

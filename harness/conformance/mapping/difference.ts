@@ -2,6 +2,7 @@
  * Compares two or three spec states down to the innermost path that differs, such as `log[s1][2].term`. Used only for
  * reports. It omits nothing but equal parts.
  */
+
 import type { Spec, State } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
 import {
@@ -12,6 +13,7 @@ import {
   Tag,
   type Value,
 } from '../../tla/values/value.ts';
+import { columns, indent } from '../lib/text.ts';
 
 /** A path at which the states differ. `values` has the printed value for each state. */
 export interface Difference {
@@ -120,4 +122,8 @@ function setTexts(sets: readonly SetValue[]): readonly string[] {
       .map((item) => `- ${show(item)}`);
     return added.length + removed.length === 0 ? 'the same' : [...added, ...removed].join('  ');
   });
+}
+
+export function stateLines(spec: Spec, state: State): readonly string[] {
+  return indent(columns(spec.variables.map((name, i) => [name, show(state[i] as never)])));
 }

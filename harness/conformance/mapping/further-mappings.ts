@@ -1,6 +1,6 @@
 /** Binds the further mappings of a model (`Model.mappings`) to their specifications, in the scope of a replay. */
 import { isConfigurable, otherConfig } from '../../tla/variants.ts';
-import type { Model } from '../model.ts';
+import type { Model } from '../model/model.ts';
 import { constantName } from './constants.ts';
 import { MappingError, ModelError, nameOf } from './dictionary.ts';
 import { bind, type Session, sharedCache } from './session.ts';
@@ -11,7 +11,7 @@ const bound = new WeakMap<Session, readonly Session[]>();
 export function furtherSessions(session: Session, model: Model): readonly Session[] {
   const { mappings = [], replay } = model;
   const { scope } = session;
-  if (scope.config !== replay.config || scope.outside !== replay.outside) return [];
+  if (scope.config !== replay.config || scope.workload !== replay.workload) return [];
   if (mappings.length === 0 && scope.constants === undefined) return [];
   const known = bound.get(session);
   if (known !== undefined) return known;

@@ -9,9 +9,9 @@ import type { State } from '../../tla/spec.ts';
 import { intern } from '../../tla/values/intern.ts';
 import { show } from '../../tla/values/print.ts';
 import type { Value } from '../../tla/values/value.ts';
-import { type Finding, forbiddenStep, violatedInvariant } from '../explain/finding.ts';
 import { abstractionOf, MappingError, type NamedAction, showAction } from './dictionary.ts';
 import { differences } from './difference.ts';
+import { type Finding, forbiddenStep, violatedInvariant } from './finding.ts';
 import { stepsOf } from './named-steps.ts';
 import { brokenProperty, type Explained, type Forbidden, type Session } from './session.ts';
 

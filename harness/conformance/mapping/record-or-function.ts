@@ -6,8 +6,8 @@
 import type { World } from '../../simulation/world.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { ModelValue } from '../../tla/values/value.ts';
+import type { Mapping } from '../model/mapping.ts';
 import { abstractionOf } from './dictionary.ts';
-import type { Mapping } from './mapping.ts';
 
 /** One remark for each variable that contains such an object. */
 export function remarksOnRecords(spec: Spec, mapping: Mapping, world: World): readonly string[] {

@@ -3,11 +3,13 @@
  * state does this world map to, and does the spec allow this step as the action that the mapping names? The caller
  * decides what to do about a forbidden step.
  */
+
 import type { Applied } from '../../simulation/apply.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Spec, State } from '../../tla/spec.ts';
-import type { Scope } from '../model.ts';
+import type { Mapping } from '../model/mapping.ts';
+import type { Scope } from '../model/model.ts';
 import { specInScope } from './constants.ts';
 import {
   abstractionOf,
@@ -18,10 +20,9 @@ import {
   type NamedAction,
   nameOf,
 } from './dictionary.ts';
-import type { Mapping } from './mapping.ts';
 import { stepsOf, takenBetween } from './named-steps.ts';
-import { createStateTable, type StateTable } from './state-table.ts';
-import { checkVocabulary } from './vocabulary.ts';
+import { checkSignature } from './signature.ts';
+import { createStateTable, edgeKey, type StateTable } from './state-table.ts';
 
 /**
  * The spec allows the step as the mapped actions. `path` has the states in between, including the first and the last.
@@ -124,7 +125,7 @@ export function bind(
 ): Session {
   const spec = specInScope(configured, mapping, scope);
   const initial = createWorld(scope.protocol, scope.options);
-  checkVocabulary(spec, mapping, initial);
+  checkSignature(spec, mapping, initial);
   const { states, invariants, answers } = spec === configured ? cache : sharedCache(spec);
   const dictionary = dictionaryOf(spec, mapping);
   const ofWorld = new WeakMap<World, State>();
@@ -309,4 +310,15 @@ function abstractState(spec: Spec, mapping: Mapping, world: World): State {
       `the abstraction of ${nameOf(mapping)} does not return a state of ${spec.module}: ${error.message}`,
     );
   }
+}
+
+/** The source and key of each edge that an allowed step takes: one for each of its actions. */
+export function edgesTaken(
+  session: Session,
+  { actions, path }: Allowed,
+): readonly { readonly source: State; readonly key: string }[] {
+  return actions.map(({ name }, index) => ({
+    source: path[index] as State,
+    key: edgeKey(session.states, name, path[index + 1] as State),
+  }));
 }

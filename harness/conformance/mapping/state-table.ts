@@ -52,3 +52,8 @@ function hashOf(state: State): number {
 function isSame(one: State, other: State): boolean {
   return one.every((value, i) => codeOf(value) === codeOf(other[i] as Value));
 }
+
+/** Identifies an edge among those with the same source. */
+export function edgeKey(states: StateTable, action: string, target: State): string {
+  return `${action}>${states.idOf(target)}`;
+}

@@ -3,16 +3,18 @@
  * TypeScript source. Code that only throws is excluded, because it rejects invalid configurations. Instrumented runs
  * are separate and made only on request, so nothing else is slowed down.
  */
+
 import type { ts } from 'ts-morph';
 import type { Spec } from '../../tla/spec.ts';
+import { soakModel } from '../checks/soak.ts';
 import { bind } from '../mapping/session.ts';
-import type { Model } from '../model.ts';
-import { scenarioRuns } from '../replay/play-scenario.ts';
-import { allHistories } from '../replay/replay.ts';
-import { checksOf, runOnce } from '../replay/run.ts';
-import { strict } from '../replay/stage.ts';
-import type { BranchCoverage } from '../result.ts';
-import { soakModel } from '../soak/soak.ts';
+import { defineModel } from '../model/define-model.ts';
+import type { Model } from '../model/model.ts';
+import { allHistories } from '../replay/histories.ts';
+import type { BranchCoverage } from '../result/result.ts';
+import { scenarioRuns } from '../run/play-scenario.ts';
+import { checksOf, runOnce } from '../run/run.ts';
+import { strict } from '../run/stage.ts';
 import { isNoBehaviour } from './automatic/code-operators.ts';
 import { stepName } from './automatic/step-limit.ts';
 import { createModuleGraph, type ModuleHost } from './module-graph.ts';
@@ -50,7 +52,7 @@ export async function branchesTaken(options: BranchOptions): Promise<BranchCover
   };
   const exports = await graph.load(options.modelFile, undefined, { step });
   // Use the reloaded mapping too, because a mapping may hold the configuration of the nodes.
-  const marked = exports.model as Model;
+  const marked = defineModel(exports.model as Model);
   const session = bind(options.replaySpec, marked.mapping, strict(marked.replay));
   let played = 0;
   // Choosing an event calls handlers for steps that are never taken. So each history is counted in a second run.

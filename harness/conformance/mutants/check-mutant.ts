@@ -6,19 +6,20 @@
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';
-import { seedOfProcess } from '../fuzz/fuzz.ts';
+import { seedOfProcess } from '../checks/fuzz.ts';
+import { refine, refineEvents } from '../checks/refine.ts';
+import { replay, replayEvents } from '../checks/replay.ts';
+import { shrinkAndReport } from '../explain/shrink-and-report.ts';
 import { Fuzzer } from '../fuzz/fuzzer.ts';
 import { MappingError } from '../mapping/dictionary.ts';
 import { bind, createSessionCache } from '../mapping/session.ts';
-import type { Model } from '../model.ts';
-import { hasSpecification } from '../no-specification.ts';
-import { refine, refineEvents } from '../refine/refine.ts';
-import { defaultSeed, replay, replayEvents, shrinkAndReport } from '../replay/replay.ts';
-import { seedOfRound } from '../replay/rounds.ts';
-import { inVariation, varies } from '../replay/variation.ts';
-import type { Failure } from '../result.ts';
-import { checkBySoak } from '../soak/soak-mutant.ts';
-import type { Mutant } from './mutant.ts';
+import type { Model } from '../model/model.ts';
+import type { Mutant } from '../model/mutant.ts';
+import { hasSpecification } from '../model/no-specification.ts';
+import type { Failure } from '../result/result.ts';
+import { defaultSeed, seedOfRound } from '../run/rounds.ts';
+import { inVariation, varies } from '../run/variation.ts';
+import { checkBySoak } from './soak-mutant.ts';
 
 export interface MutantCheck {
   readonly killed: boolean;

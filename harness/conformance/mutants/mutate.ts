@@ -3,9 +3,11 @@
  * out, by refine. A spec mutant must be killed by the model checker. A survivor is a gap in the checks.
  */
 import type { Spec } from '../../tla/spec.ts';
-import { defineModel } from '../define-model.ts';
-import type { Model } from '../model.ts';
-import { type OnProgress, type Verdict, worst } from '../result.ts';
+import { defineModel } from '../model/define-model.ts';
+import type { Model } from '../model/model.ts';
+import type { CodePatch, Mutant } from '../model/mutant.ts';
+import type { AutomaticResult, MutantResult, MutantsResult } from '../result/mutants-result.ts';
+import { type OnProgress, type Verdict, worst } from '../result/result.ts';
 import { combineAutomatic } from './automatic/verdict.ts';
 import {
   createMutantChecker,
@@ -14,8 +16,6 @@ import {
   refineCheck,
 } from './check-mutant.ts';
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from './module-graph.ts';
-import type { CodePatch, Mutant } from './mutant.ts';
-import type { AutomaticResult, MutantResult, MutantsResult } from './mutants-result.ts';
 import { survives } from './outdated.ts';
 import { applyPatches, type Compiler, loadCompiler, PatchError } from './patch.ts';
 import { inShare, interleaved, type Share } from './share.ts';
@@ -161,7 +161,7 @@ async function loadMutant(patches: readonly CodePatch[], setting: Setting): Prom
 
 function modelOf(exports: Readonly<Record<string, unknown>>, file: string): Model {
   if (exports.model === undefined) throw new Error(`${file} exports no model`);
-  return exports.model as Model;
+  return defineModel(exports.model as Model);
 }
 
 async function runSpec(

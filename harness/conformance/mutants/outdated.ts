@@ -2,8 +2,9 @@
  * A patch or an entry of `equivalents` quotes the code, so a refactoring can outdate it. That says nothing about the code:
  * `verify` only warns, and `lockstep mutants`, which tests the model itself, fails.
  */
-import { type Verdict, worst } from '../result.ts';
-import type { MutantResult, MutantsResult } from './mutants-result.ts';
+
+import type { MutantResult, MutantsResult } from '../result/mutants-result.ts';
+import { type Verdict, worst } from '../result/result.ts';
 
 /** Whether a side of the mutant was planted and not detected. An outdated patch plants nothing. */
 export function survives({ code, spec }: MutantResult): boolean {

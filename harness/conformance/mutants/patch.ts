@@ -3,7 +3,7 @@
  * silent no-op: an unchanged mutant would survive for the wrong reason, or be counted as killed.
  */
 import type { ts } from 'ts-morph';
-import type { CodePatch } from './mutant.ts';
+import type { CodePatch } from '../model/mutant.ts';
 
 /**
  * The compiler bundled with ts-morph (TypeScript 7 has no JavaScript API). It is large, so it is loaded on first use.

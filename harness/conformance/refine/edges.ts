@@ -3,10 +3,12 @@
  * to, each outgoing edge must be covered by some event in some world of that state. An edge is an action name and a
  * target state. Stuttering is always allowed, so steps that change nothing are not edges.
  */
+
 import type { Spec, State } from '../../tla/spec.ts';
 import type { Value } from '../../tla/values/value.ts';
 import { showAction } from '../mapping/dictionary.ts';
 import type { StateTable } from '../mapping/state-table.ts';
+import { edgeKey } from '../mapping/state-table.ts';
 
 export interface Edge {
   readonly source: State;
@@ -33,27 +35,27 @@ export interface EdgeCoverage {
 
 export interface Comparison {
   readonly edges: number;
-  readonly realised: number;
+  readonly covered: number;
   readonly missing: readonly Edge[];
   /** Names of all actions that label an edge. */
   readonly actions: ReadonlySet<string>;
 }
 
 export function createEdgeCoverage(states: StateTable): EdgeCoverage {
-  const realised = new Map<State, Set<string>>();
+  const covered = new Map<State, Set<string>>();
   const keyOf = (action: string, target: State): string => edgeKey(states, action, target);
   return {
     cover(source, action, target) {
-      const known = realised.get(source);
-      if (known === undefined) realised.set(source, new Set([keyOf(action, target)]));
+      const known = covered.get(source);
+      if (known === undefined) covered.set(source, new Set([keyOf(action, target)]));
       else known.add(keyOf(action, target));
     },
     compare(spec, sources, twins = []) {
       const isCovered = (source: State, key: string, { action, target }: Edge): boolean =>
-        realised.get(source)?.has(key) === true ||
+        covered.get(source)?.has(key) === true ||
         twins.some((twin) => {
           const [from, to] = [source, target].map((state) => states.canonical(twin(state)));
-          return realised.get(from as State)?.has(keyOf(action, to as State)) === true;
+          return covered.get(from as State)?.has(keyOf(action, to as State)) === true;
         });
       const missing: Edge[] = [];
       const actions = new Set<string>();
@@ -65,14 +67,9 @@ export function createEdgeCoverage(states: StateTable): EdgeCoverage {
           if (!isCovered(source, key, edge)) missing.push(edge);
         }
       }
-      return { edges, realised: edges - missing.length, missing, actions };
+      return { edges, covered: edges - missing.length, missing, actions };
     },
   };
-}
-
-/** Identifies an edge among those with the same source. */
-export function edgeKey(states: StateTable, action: string, target: State): string {
-  return `${action}>${states.idOf(target)}`;
 }
 
 /** The edges out of a state, by their keys. */

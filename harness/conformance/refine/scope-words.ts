@@ -1,5 +1,5 @@
 /** The scope of a refinement in words. A complete ratio says little without it. */
-import type { RefineResult } from '../result.ts';
+import type { RefineResult } from '../result/result.ts';
 
 /** Empty for the sum of several scopes. */
 export function scopeWords({ scope, specStates }: RefineResult): readonly string[] {

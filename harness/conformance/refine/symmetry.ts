@@ -12,7 +12,7 @@ import type { Spec, State } from '../../tla/spec.ts';
 import { argumentAt, imagesOf, Tag, type Value } from '../../tla/values/value.ts';
 import { MappingError } from '../mapping/dictionary.ts';
 import type { Session } from '../mapping/session.ts';
-import type { RefineScope } from '../model.ts';
+import type { RefineScope } from '../model/model.ts';
 import { eventsIn } from './worlds.ts';
 
 /** Maps old names to new ones. Other names are unchanged. */

@@ -9,7 +9,7 @@ import type { Event } from '../../simulation/event.ts';
 import { WorldNumbering } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { World } from '../../simulation/world.ts';
-import type { Scope } from '../model.ts';
+import type { Scope } from '../model/model.ts';
 
 /** The visitor's decision: continue, do not expand the resulting world, or end the search. */
 export type Answer = 'go on' | 'turn back' | 'stop';
@@ -126,7 +126,7 @@ export function eventsIn(scope: Scope, world: World): readonly Event[] {
 /** All enabled events: the world's own, the workload's, and their variants interrupted by a crash. */
 export function eventsOf(scope: Scope, world: World): readonly Event[] {
   const events = enabledEvents(world, scope);
-  for (const event of scope.outside(world))
+  for (const event of scope.workload(world))
     events.push(event, ...crashPointsOf(world, event, scope));
   return events;
 }

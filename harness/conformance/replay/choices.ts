@@ -9,8 +9,8 @@ import { crashCount, crashPointsOf, nodeOfStep } from '../../simulation/enabled.
 import type { Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
 import type { World } from '../../simulation/world.ts';
-import type { Scope } from '../model.ts';
-import { ClockSchedule } from '../timed/clock-schedule.ts';
+import type { Scope } from '../model/model.ts';
+import { ClockSchedule } from './clock-schedule.ts';
 import { Coverage } from './coverage.ts';
 import { type WeightedEvent, weightedEvents } from './event-weights.ts';
 import { type Feature, mix } from './features.ts';

@@ -2,37 +2,13 @@
  * Statistics of the checks beside the main mapping: node properties, further mappings, settings, nodes that stay down,
  * and fairness. A check that never applied proves nothing, and makes the verdict `vacuous`.
  */
-import type { Finding } from '../explain/finding.ts';
-import type { Model } from '../model.ts';
-import { checkDuplicate, checkRetries } from './message-checks.ts';
-import { changedOptions } from './other-options.ts';
-import type { Run } from './run.ts';
 
-/** Counts over all histories and scenarios of a replay. Each field is absent if the model does not use the check. */
-export interface Depth {
-  /** For each node invariant and step property: the number of states or steps that it applied to. */
-  readonly properties?: Readonly<Record<string, number>>;
-  /** For each mapped module, the main one first: the number of checked steps that do not stutter. */
-  readonly modules?: Readonly<Record<string, number>>;
-  /** The number of histories that ran after those of the fixed scope. They are included in `histories`. */
-  readonly varied?: number;
-  /** The histories with a drawn setting, the distinct settings, and the values of each field (at most 20). */
-  readonly settings?: {
-    readonly histories: number;
-    readonly distinct: number;
-    readonly values: Readonly<Record<string, readonly unknown[]>>;
-  };
-  /** The histories that restarted with other options, and the options that changed in any of them. */
-  readonly restarts?: { readonly histories: number; readonly options: readonly string[] };
-  /** The number of histories that settled with nodes down for good. */
-  readonly survived?: number;
-  /** The number of histories that came to rest and were checked for enabled fair actions. */
-  readonly atRest?: number;
-  /** Without `fairness`: for each fair action that was enabled at rest, the first such finding. */
-  readonly warnings?: readonly string[];
-  /** Without `messageChecks`: for each type of message, the first finding of those checks. */
-  readonly messageWarnings?: readonly string[];
-}
+import type { Finding } from '../mapping/finding.ts';
+import type { Model } from '../model/model.ts';
+import type { Depth } from '../result/depth.ts';
+import { checkDuplicate, checkRetries } from '../run/message-checks.ts';
+import { changedOptions } from '../run/other-options.ts';
+import type { Run } from '../run/run.ts';
 
 const valuesMax = 20;
 /** The number of runs that are checked for warnings. The check enumerates successors, which can be slow. */

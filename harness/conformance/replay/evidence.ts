@@ -12,13 +12,13 @@ import { type Fault, faultKinds } from '../../simulation/fault.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';
-import { edgesTaken } from '../drive/code-steps.ts';
 import type { Session } from '../mapping/session.ts';
-import type { Model } from '../model.ts';
-import type { FaultCount, ReplayResult } from '../result.ts';
-import { addTimedRun, noTimedFigures, timedShortfalls } from '../timed/timed-evidence.ts';
-import { outcomeCounts, toHistory } from './operations.ts';
-import type { Run } from './run.ts';
+import { edgesTaken } from '../mapping/session.ts';
+import type { Model } from '../model/model.ts';
+import type { FaultCount, ReplayResult } from '../result/result.ts';
+import { outcomeCounts, toHistory } from '../run/operations.ts';
+import type { Run } from '../run/run.ts';
+import { addTimedRun, noTimedFigures, timedShortfalls } from './timed-evidence.ts';
 
 export type Measures = Pick<
   ReplayResult,
@@ -62,7 +62,7 @@ export function createMeter(model: Model, session: Session): Meter {
   const specs = new WeakMap<Spec, number>();
   let specCount = 0;
   const injected = new Map<Fault, number>();
-  const bitten = new Map<Fault, number>();
+  const effective = new Map<Fault, number>();
   const outcomes = { ok: 0, fail: 0, info: 0 };
   let sample: { readonly run: Run; readonly score: number } | undefined;
   return {
@@ -86,7 +86,7 @@ export function createMeter(model: Model, session: Session): Meter {
         for (const { name } of answer.actions) actions[name] = (actions[name] ?? 0) + 1;
       }
       const faults = faultCountsOf(run);
-      addFaultCounts(faults, injected, bitten);
+      addFaultCounts(faults, injected, effective);
       const score = sampleScore(run, faults);
       if (played === session && score > (sample?.score ?? 0)) sample = { run, score };
       const isJudged = varied.object !== undefined || varied.condition !== undefined;
@@ -96,7 +96,7 @@ export function createMeter(model: Model, session: Session): Meter {
     },
     total() {
       const operations = outcomes.ok + outcomes.fail + outcomes.info;
-      const faults = faultsOf(allowed, injected, bitten);
+      const faults = faultsOf(allowed, injected, effective);
       return {
         histories,
         events,
@@ -120,11 +120,11 @@ type ByFault = ReadonlyMap<Fault, number>;
 function faultsOf(
   allowed: ReadonlySet<Fault>,
   injected: ByFault,
-  bitten: ByFault,
+  effective: ByFault,
 ): Measures['faults'] {
   const countOf = (fault: Fault): FaultCount => ({
     injected: injected.get(fault) ?? 0,
-    bitten: bitten.get(fault) ?? 0,
+    bitten: effective.get(fault) ?? 0,
   });
   const kinds = faultKinds.filter((fault) => allowed.has(fault));
   return Object.fromEntries(kinds.map((fault) => [fault, countOf(fault)]));
@@ -197,7 +197,7 @@ const drawnMax = 45;
 /** Ranks a run as a sample: first by its kinds of effective faults, then by its successful operations. */
 function sampleScore({ steps, world, found }: Run, counts: FaultTallies): number {
   if (found !== undefined || steps.length > drawnMax) return 0;
-  const kinds = faultKinds.filter((fault) => counts[fault].bitten > 0).length;
+  const kinds = faultKinds.filter((fault) => counts[fault].effective > 0).length;
   const answers = world.history.filter(({ outcome }) => outcome?.type === 'ok').length;
   return 10 * kinds + Math.min(9, answers);
 }
@@ -217,11 +217,11 @@ function faultCountsOf(run: Run): FaultTallies {
 function addFaultCounts(
   counts: FaultTallies,
   injected: Map<Fault, number>,
-  bitten: Map<Fault, number>,
+  effective: Map<Fault, number>,
 ): void {
   for (const fault of faultKinds) {
     injected.set(fault, (injected.get(fault) ?? 0) + counts[fault].injected);
-    if (counts[fault].bitten > 0) bitten.set(fault, (bitten.get(fault) ?? 0) + 1);
+    if (counts[fault].effective > 0) effective.set(fault, (effective.get(fault) ?? 0) + 1);
   }
 }
 
@@ -231,7 +231,7 @@ export function shortfallsOf(
   measures: Measures,
   timedNames?: readonly string[],
 ): readonly string[] {
-  const { operations, bitten } = model.evidence;
+  const { operations, effectiveFaults } = model.evidence;
   const missed = [...neverAccepted(measures.offers), ...untakenActions(model, measures.actions)];
   missed.push(...timedShortfalls(model, measures.timed ?? noTimedFigures, timedNames));
   if (measures.events === 0) missed.push('no events occurred');
@@ -239,7 +239,7 @@ export function shortfallsOf(
   const answered = measures.outcomes.ok + measures.outcomes.fail;
   if (answered < operations)
     missed.push(`${answered} operations completed, at least ${operations} required`);
-  for (const [fault, wanted] of Object.entries(bitten) as [Fault, number][]) {
+  for (const [fault, wanted] of Object.entries(effectiveFaults) as [Fault, number][]) {
     const count = measures.faults[fault]?.bitten ?? 0;
     if (count < wanted)
       missed.push(`${fault} was effective in ${count} histories, at least ${wanted} required`);

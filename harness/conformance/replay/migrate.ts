@@ -13,7 +13,7 @@ import { candidates } from '../../simulation/network.ts';
 import { type SettleOptions, settle } from '../../simulation/settle.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
-import type { Scope } from '../model.ts';
+import type { Scope } from '../model/model.ts';
 
 /** The limits on the events that are inserted before a step of the protocol, and before a call or an input. */
 const shortGap = 30;

@@ -5,8 +5,8 @@
  */
 import fc from 'fast-check';
 import type { Fault } from '../../simulation/fault.ts';
-import type { Scope } from '../model.ts';
-import { clockProblem } from '../timed/clock-scope.ts';
+import type { Scope } from '../model/model.ts';
+import { clockProblem } from '../model/timed/clock-scope.ts';
 
 /** The relative weight of each group of events. One deliverable message has weight 1. */
 export interface Weights {

@@ -6,18 +6,18 @@ import fc from 'fast-check';
 import { sameData } from '../../simulation/same.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { Spec } from '../../tla/spec.ts';
-import { eventListOf } from '../explain/failure.ts';
-import type { IsOver } from '../explain/investigation.ts';
 import { callModel, MappingError, ModelError } from '../mapping/dictionary.ts';
 import { createSessionCache, type Session, type SessionCache } from '../mapping/session.ts';
-import type { Model } from '../model.ts';
-import type { Variation } from '../settings.ts';
+import type { Model } from '../model/model.ts';
+import type { Variation } from '../model/settings.ts';
+import { restartSettingOf } from '../run/other-options.ts';
+import { checksOf, eventListOf, type Run, runEvents, unchecked } from '../run/run.ts';
+import { type Stage, stageOf, strict } from '../run/stage.ts';
+import { inVariation, varies } from '../run/variation.ts';
+import type { IsOver } from '../shrink/investigation.ts';
 import { type BeforeHistory, Coverage } from './coverage.ts';
-import { restartSettingOf } from './other-options.ts';
 import { type Plan, plans } from './plan.ts';
-import { checksOf, type Run, runEvents, unchecked } from './run.ts';
-import { type Played, play, type Stage, stageOf, strict } from './stage.ts';
-import { inVariation, varies } from './variation.ts';
+import { type Played, play } from './play.ts';
 
 /** A run, and the stage on which it ran. */
 export interface Staged<R extends Run = Run> extends Stage {

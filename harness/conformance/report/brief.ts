@@ -1,22 +1,22 @@
 /** The report of a failure that fits one screen: what went wrong, the run, and the side at fault. */
-import type { BlameSummary } from '../explain/blame.ts';
-import { clip, cut, paragraphs, sentence, wrap } from '../explain/text.ts';
-import { variationLines } from '../replay/variation.ts';
-import type { Failure } from '../result.ts';
-import type { SoakFailure, SoakResult } from '../soak/soak-result.ts';
-import type { ProtocolResult } from '../verify-result.ts';
 
-const summaryMax = 3;
+import { clip, cut, paragraphs, summaryLines, summaryMax, wrap } from '../lib/text.ts';
+import { blameSentence } from '../result/blame.ts';
+import type { Failure } from '../result/result.ts';
+import type { SoakFailure, SoakResult } from '../result/soak-result.ts';
+import type { ProtocolResult } from '../result/verify-result.ts';
+import { variationLines } from '../run/variation.ts';
+
 const blameMax = 3;
 /** The limit for a report that has no outline. */
 const linesMax = 20;
 
 export function briefReport(failure: Failure | SoakFailure): string {
   if ('report' in failure) return briefSoakReport(failure);
-  const { summary, outline, story, guilty } = failure;
+  const { summary, outline, story: reportText, guilty: blame } = failure;
   if (outline === undefined) {
     // Sentences are wrapped, and the rows of a table are cut.
-    const lines = story
+    const lines = reportText
       .split('\n')
       .flatMap((line) => (line.includes('  ') ? line : wrap(line, summaryMax)));
     return clip(lines, linesMax).join('\n');
@@ -24,21 +24,13 @@ export function briefReport(failure: Failure | SoakFailure): string {
   return paragraphs([
     [...summaryLines(summary), ...causeOf(failure)],
     outline.run,
-    guilty === undefined ? [] : wrap(blameSentence(guilty), blameMax),
+    blame === undefined ? [] : wrap(blameSentence(blame), blameMax),
   ]);
-}
-
-export function summaryLines(summary: string): readonly string[] {
-  return wrap(sentence(summary), summaryMax);
 }
 
 /** The lines between the summary and the run. */
 export function causeOf(failure: Failure): readonly string[] {
   return [...(failure.outline?.cause ?? []), ...variationLines(failure).map((line) => cut(line))];
-}
-
-export function blameSentence({ party, reason }: BlameSummary): string {
-  return `Likely at fault: ${party}. ${sentence(reason)}`;
 }
 
 /** The sections that explain the bound come before the faults, and the timeline is left out. */

@@ -2,12 +2,13 @@
  * Results as JUnit XML: a test suite for each protocol, and a test case for each configuration, part and mutant. A
  * vacuous part is a failure too, because it would go unnoticed in a passing build.
  */
-import { isAsExpected } from '../expectation.ts';
-import type { AutomaticResult, MutantResult, MutantsResult } from '../mutants/mutants-result.ts';
+
 import { survives } from '../mutants/outdated.ts';
-import type { CheckResult, DriveResult, Failure, Verdict } from '../result.ts';
-import type { SoakResult } from '../soak/soak-result.ts';
-import type { ProtocolResult, VerifyResult } from '../verify-result.ts';
+import { isAsExpected } from '../result/expectation.ts';
+import type { AutomaticResult, MutantResult, MutantsResult } from '../result/mutants-result.ts';
+import type { CheckResult, DriveResult, Failure, Verdict } from '../result/result.ts';
+import type { SoakResult } from '../result/soak-result.ts';
+import type { ProtocolResult, VerifyResult } from '../result/verify-result.ts';
 import { type Markup, markup } from './markup.ts';
 
 interface Case {
@@ -102,11 +103,11 @@ function untakenOf({ cover }: DriveResult): readonly string[] {
 }
 
 function ofCheck(result: CheckResult): Case {
-  const { config, seconds, verdict, violated, differences, story, error } = result;
+  const { config, seconds, verdict, violated, differences, story: reportText, error } = result;
   const name = `check ${config}`;
   if (isAsExpected(result)) return { name, seconds };
   const summary = differences?.join('; ') ?? `violates ${violated ?? 'a property'}`;
-  return { name, seconds, wrong: { kind: verdict, summary, text: story ?? error ?? summary } };
+  return { name, seconds, wrong: { kind: verdict, summary, text: reportText ?? error ?? summary } };
 }
 
 function ofPart(

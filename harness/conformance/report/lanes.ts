@@ -3,8 +3,8 @@
  * each message. Positions across are percentages of the enclosing `<svg>`, so that all nodes fit on any screen.
  */
 import type { EventType } from '../../simulation/event.ts';
+import type { Arrow } from '../result/scene.ts';
 import { type Markup, markup } from './markup.ts';
-import type { Arrow } from './scene.ts';
 
 /** A coloured part of a lane, from one row to another. `tone` is a class of `lanesStyle`, such as `tone-down`. */
 export interface Stripe {

@@ -2,7 +2,7 @@
  * Draws a run as a Mermaid sequence diagram, for READMEs and issue trackers. Mermaid has one line for each message, so
  * a message is drawn where it arrives or is lost. Local events become notes.
  */
-import { type Arrow, type Scene, timedEvent } from './scene.ts';
+import { type Arrow, type Scene, timedEvent } from '../result/scene.ts';
 
 /**
  * Formats a run as a Mermaid sequence diagram.
@@ -10,7 +10,7 @@ import { type Arrow, type Scene, timedEvent } from './scene.ts';
  * @param scene The `scene` of a failure, or the `sample` of a replay result.
  * @returns The diagram's source, without a code fence.
  * @example
- * const { failure } = await replayModel(model, home);
+ * const { failure } = await replayModel(model, project);
  * if (failure?.scene !== undefined) console.log(mermaid(failure.scene));
  */
 export function mermaid(scene: Scene): string {

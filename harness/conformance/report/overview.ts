@@ -3,8 +3,8 @@
  * hide both rows and sections. The verdict filter uses only CSS. The name filter needs a script, so its field appears
  * only if scripts run.
  */
-import type { RefineResult, Verdict } from '../result.ts';
-import type { ProtocolResult } from '../verify-result.ts';
+import type { RefineResult, Verdict } from '../result/result.ts';
+import type { ProtocolResult } from '../result/verify-result.ts';
 import { Markup, markup } from './markup.ts';
 
 export function overview(protocols: readonly ProtocolResult[]): Markup {
@@ -32,9 +32,9 @@ function row(protocol: ProtocolResult): Markup {
   const states = check
     .filter((each) => each.verdict === 'ok')
     .reduce((sum, { distinct }) => sum + distinct, 0);
-  const bitten = Object.values(replay.faults).reduce((sum, fault) => sum + fault.bitten, 0);
+  const effective = Object.values(replay.faults).reduce((sum, fault) => sum + fault.bitten, 0);
   return markup`<tr ${filtered(protocol)}><td>${badge(verdict)}<td><a href="#${name}">${name}</a><td>${topic}<td class="number">${count(states)}<td class="number">${count(replay.histories)}
-<td class="number">${count(replay.operations)}<td class="number">${count(bitten)}<td class="number">${share(refine.explained, refine.steps)}
+<td class="number">${count(replay.operations)}<td class="number">${count(effective)}<td class="number">${share(refine.explained, refine.steps)}
 <td class="number">${edgesOf(refine)}<td>${soak === undefined ? 'none' : badge(soak.verdict)}<td class="number">${mutants.skipped ? 'skipped' : `${mutants.killed}/${mutants.total}`}</tr>`;
 }
 
@@ -89,9 +89,9 @@ if (find) {
 </script>`);
 
 /** Waived edges are shown separately, and do not count as covered. */
-function edgesOf({ realised, excused, edges }: RefineResult): string {
-  const waived = excused === 0 ? '' : `, ${count(excused)} waived`;
-  return `${share(realised, edges)}${waived}`;
+function edgesOf({ realised: covered, excused: waivedEdges, edges }: RefineResult): string {
+  const waived = waivedEdges === 0 ? '' : `, ${count(waivedEdges)} waived`;
+  return `${share(covered, edges)}${waived}`;
 }
 
 function share(part: number, whole: number): string {

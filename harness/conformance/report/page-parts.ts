@@ -1,12 +1,13 @@
 /** Renders the parts of a protocol's section on the report page, as tables or bars, from the plain result. */
-import { isAsExpected } from '../expectation.ts';
-import type { FuzzResult } from '../fuzz/fuzz-result.ts';
+
 import { scoreOf } from '../mutants/automatic/score.ts';
-import type { AutomaticResult, MutantResult, MutantsResult } from '../mutants/mutants-result.ts';
 import { survives } from '../mutants/outdated.ts';
 import { scopeWords } from '../refine/scope-words.ts';
-import type { CheckResult, DriveResult, RefineResult, ReplayResult } from '../result.ts';
-import type { SoakResult } from '../soak/soak-result.ts';
+import { isAsExpected } from '../result/expectation.ts';
+import type { FuzzResult } from '../result/fuzz-result.ts';
+import type { AutomaticResult, MutantResult, MutantsResult } from '../result/mutants-result.ts';
+import type { CheckResult, DriveResult, RefineResult, ReplayResult } from '../result/result.ts';
+import type { SoakResult } from '../result/soak-result.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
 
@@ -63,7 +64,7 @@ function checkRow(result: CheckResult): Markup {
     seconds,
     properties,
     differences,
-    story,
+    story: report,
     error,
   } = result;
   const good = isAsExpected(result);
@@ -72,7 +73,7 @@ function checkRow(result: CheckResult): Markup {
       ? `violates ${result.violated ?? 'a property'} after ${result.traceLength ?? 0} states`
       : verdict;
   const words = good && verdict === 'violation' ? `${violated}, as expected` : violated;
-  const more = story ?? error;
+  const more = report ?? error;
   return markup`<tr class="${good ? 'good' : 'bad'}"><td><code>${config}</code><td>${words}
 ${differences?.map((text) => markup`<br><strong>${text}</strong>`)}
 ${more === undefined ? '' : markup`<details><summary>counterexample</summary>${foldedText(more)}</details>`}
@@ -82,10 +83,10 @@ ${more === undefined ? '' : markup`<details><summary>counterexample</summary>${f
 
 export function replayPart(result: ReplayResult, isOpen: boolean): Markup {
   const { histories, events, operations, outcomes, faults, actions, shortfalls, seed } = result;
-  const kinds = Object.entries(faults).map(([name, { injected, bitten }]) => ({
+  const kinds = Object.entries(faults).map(([name, { injected, bitten: effective }]) => ({
     name,
-    value: bitten,
-    text: `effective in ${count(bitten)} histories, ${count(injected)} injected`,
+    value: effective,
+    text: `effective in ${count(effective)} histories, ${count(injected)} injected`,
   }));
   const taken = Object.entries(actions)
     .sort(([a, i], [b, j]) => j - i || (a < b ? -1 : 1))
@@ -156,7 +157,16 @@ function shares(all: readonly Share[]): Markup {
 }
 
 export function refinePart(result: RefineResult, isOpen: boolean): Markup {
-  const { worlds, specStates, steps, explained, edges, realised, excused, missing } = result;
+  const {
+    worlds,
+    specStates,
+    steps,
+    explained,
+    edges,
+    realised: coveredEdges,
+    excused: waived,
+    missing,
+  } = result;
   const { remarks = [] } = result;
   const words = `${count(worlds)} worlds of the code, ${count(specStates)} states of the specification`;
   return part(
@@ -164,7 +174,7 @@ export function refinePart(result: RefineResult, isOpen: boolean): Markup {
     markup`
 <table class="bars">${[
       { name: 'steps of the code allowed', part: explained, whole: steps },
-      { name: 'edges of the specification covered', part: realised, whole: edges },
+      { name: 'edges of the specification covered', part: coveredEdges, whole: edges },
     ].map(
       ({
         name,
@@ -174,7 +184,7 @@ export function refinePart(result: RefineResult, isOpen: boolean): Markup {
 <td class="number">${count(part)} of ${count(whole)}</tr>`,
     )}</table>
 ${(result.scopes ?? [result]).map((scope) => markup`<p>${scope.config}: ${scopeWords(scope).join('; ')}</p>`)}
-${excused === 0 ? '' : markup`<p>${count(excused)} of the edges are waived by the model.</p>`}
+${waived === 0 ? '' : markup`<p>${count(waived)} of the edges are waived by the model.</p>`}
 ${remarks.map((remark) => markup`<p class="short">${remark}</p>`)}
 ${missing.map(({ action, args, state, instead }) => markup`<p class="short">no step of the code covers ${action}${args} (${instead ?? ''})</p>${foldedText(state)}`)}`,
   );

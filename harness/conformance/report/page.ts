@@ -3,12 +3,13 @@
  * first, in the order of the terminal's report, and the rest is collapsed. The page is built from the plain
  * results alone, and all text from a protocol is escaped.
  */
-import { isAsExpected } from '../expectation.ts';
-import { sentence } from '../explain/text.ts';
-import { noSpecificationRemark } from '../no-specification.ts';
-import type { Failure, Verdict } from '../result.ts';
-import type { SoakFailure } from '../soak/soak-result.ts';
-import type { ProtocolResult, VerifyResult } from '../verify-result.ts';
+
+import { sentence } from '../lib/text.ts';
+import { noSpecificationRemark } from '../model/no-specification.ts';
+import { isAsExpected } from '../result/expectation.ts';
+import type { Failure, Verdict } from '../result/result.ts';
+import type { SoakFailure } from '../result/soak-result.ts';
+import type { ProtocolResult, VerifyResult } from '../result/verify-result.ts';
 import { briefReport, causeOf, failuresOf, furtherFailure } from './brief.ts';
 import { byTopic } from './by-topic.ts';
 import { foldedText } from './folded-text.ts';
@@ -106,15 +107,15 @@ function failurePart(failure: Failure | SoakFailure, id: string, next?: Markup):
     markup`${next}<details><summary>The whole report</summary>${foldedText(text)}${more}</details></article>`;
   if ('report' in failure)
     return markup`${head}${foldedText(briefReport(failure))}${details(failure.report)}`;
-  const { guilty, scene, story, whole, page, outline } = failure;
+  const { guilty: blame, scene, story: report, whole, page, outline } = failure;
   const text =
     outline === undefined
       ? briefReport(failure)
       : [...causeOf(failure), ...(scene === undefined ? outline.run : [])].join('\n');
   return markup`${head}${text === '' ? '' : foldedText(text)}
 ${scene === undefined ? '' : markup`<div class="scroll tall">${spaceTime(scene, id)}</div>`}
-${guilty === undefined ? '' : markup`<p class="guilty">Likely at fault: <strong>${guilty.party}</strong>. ${sentence(guilty.reason)}</p>`}
-${details(whole ?? story, page === undefined ? undefined : markup`<iframe title="client history" srcdoc="${page}"></iframe>`)}`;
+${blame === undefined ? '' : markup`<p class="guilty">Likely at fault: <strong>${blame.party}</strong>. ${sentence(blame.reason)}</p>`}
+${details(whole ?? report, page === undefined ? undefined : markup`<iframe title="client history" srcdoc="${page}"></iframe>`)}`;
 }
 
 function samplePart({ replay: { sample } }: ProtocolResult, diagram: string): Markup | undefined {

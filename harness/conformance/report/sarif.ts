@@ -4,12 +4,12 @@
  * findings are located in the model or in its list of mutants. Passing checks are not included.
  */
 import type { Location, Log, Message, Result } from 'sarif';
-import { isAsExpected } from '../expectation.ts';
 import { outdatedPatches, survives } from '../mutants/outdated.ts';
-import type { CheckResult, Failure } from '../result.ts';
-import type { SoakFailure } from '../soak/soak-result.ts';
-import type { ProtocolResult, VerifyResult } from '../verify-result.ts';
-import type { Place, SceneStep } from './scene.ts';
+import { isAsExpected } from '../result/expectation.ts';
+import type { CheckResult, Failure } from '../result/result.ts';
+import type { Place, SceneStep } from '../result/scene.ts';
+import type { SoakFailure } from '../result/soak-result.ts';
+import type { ProtocolResult, VerifyResult } from '../result/verify-result.ts';
 
 /** One rule for each part of `verify`, with the claim that it checks. */
 const rules = {
@@ -87,7 +87,7 @@ function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly R
 const quoted = (name: string) => `'${name}'`;
 
 function ofCheck(name: string, result: CheckResult, placeOf: PlaceInModel): Result {
-  const { config, differences, violated, at, flow = [], story, error } = result;
+  const { config, differences, violated, at, flow = [], story: report, error } = result;
   const why = differences?.join('; ') ?? `violates ${violated ?? 'a property'}`;
   return {
     ruleId: 'check',
@@ -97,22 +97,22 @@ function ofCheck(name: string, result: CheckResult, placeOf: PlaceInModel): Resu
     ...flowOf(
       flow.map(({ text, at: there }) => ({ text, places: there === undefined ? [] : [there] })),
     ),
-    properties: { protocol: name, ...((story ?? error) ? { story: story ?? error } : {}) },
+    properties: { protocol: name, ...((report ?? error) ? { story: report ?? error } : {}) },
   };
 }
 
 function ofFailure(name: string, failure: Failure, placeOf: PlaceInModel): Result {
-  const { kind, summary, scene, guilty, story, events } = failure;
+  const { kind, summary, scene, guilty: blame, story: report, events } = failure;
   const at = failure.at ?? (scene?.steps ?? []).flatMap(placesOf).at(-1) ?? placeOf(name);
   return {
     ruleId: kind === 'unrealised' ? 'refine' : 'replay',
     level: 'error',
     message: messageOf(
-      guilty === undefined ? summary : `${summary} (${guilty.party}: ${guilty.reason})`,
+      blame === undefined ? summary : `${summary} (${blame.party}: ${blame.reason})`,
     ),
     locations: [locationOf(at)],
     ...flowOf((scene?.steps ?? []).map((step) => ({ text: textOf(step), places: placesOf(step) }))),
-    properties: { protocol: name, story, events },
+    properties: { protocol: name, story: report, events },
   };
 }
 

@@ -3,9 +3,10 @@
  * each row its event, spec action and function. Bands show partitions and a forbidden step, and a client's lane is
  * coloured while it has a call open. Tooltips show the content.
  */
+
+import { type Scene, type SceneStep, type Stretch, timedEvent } from '../result/scene.ts';
 import { type Lanes, lanesStyle, lanesView, rowHeight, xOf, yOf } from './lanes.ts';
 import { Markup, markup } from './markup.ts';
-import { type Scene, type SceneStep, type Stretch, timedEvent } from './scene.ts';
 import { variablesFor } from './theme.ts';
 
 const laneWidth = 104;

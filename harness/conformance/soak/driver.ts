@@ -18,7 +18,7 @@ import { clientCrashed } from '../../simulation/history.ts';
 import { keyOf } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { RecordedOperation, World, WorldOptions } from '../../simulation/world.ts';
-import type { TimedStep } from '../timed/timed-property.ts';
+import type { TimedStep } from '../model/timed/timed-property.ts';
 import { Agenda } from './agenda.ts';
 import { Machine } from './machine.ts';
 import { SoakError } from './soak-error.ts';

@@ -6,7 +6,7 @@ import {
   describeEvent,
   showValue,
 } from '../../simulation/describe.ts';
-import type { TimedStep } from '../timed/timed-property.ts';
+import type { TimedStep } from '../model/timed/timed-property.ts';
 import type { Driver } from './driver.ts';
 import type { Phase, Traffic } from './meter.ts';
 import type { Sizes } from './sizes.ts';

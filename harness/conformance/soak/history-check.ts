@@ -2,7 +2,7 @@
 import { explainViolation } from '../../consistency/linearizability/explain.ts';
 import { checkLinearizable } from '../../consistency/linearizability/linearizability.ts';
 import type { World } from '../../simulation/world.ts';
-import { toHistory } from '../replay/operations.ts';
+import { toHistory } from '../run/operations.ts';
 import { isWaiver, type Plan, resolved } from './plan.ts';
 import { SoakError } from './soak-error.ts';
 

@@ -1,9 +1,9 @@
 /** Lasting faults: choosing their targets, starting them and ending them. */
 import type { NodeId } from '../../../impl/protocol.ts';
+import type { LastingFaultKind, SoakView } from '../model/soak-scope.ts';
+import { createRandom, type Random, seedOf } from '../run/random.ts';
 import type { Driver } from './driver.ts';
 import { type Plan, type PlannedFault, resolved } from './plan.ts';
-import { createRandom, type Random, seedOf } from './random.ts';
-import type { LastingFaultKind, SoakView } from './soak-scope.ts';
 
 interface Strike {
   readonly driver: Driver;

@@ -1,12 +1,12 @@
 /** The clients of a soak: a closed or open loop of calls, giving up, and the final reads. */
 import type { NodeId, Outcome } from '../../../impl/protocol.ts';
 import type { RecordedOperation } from '../../simulation/world.ts';
+import type { SoakClientView, SoakView } from '../model/soak-scope.ts';
+import { createRandom, type Random, seedOf } from '../run/random.ts';
 import type { Driver } from './driver.ts';
 import type { Meter } from './meter.ts';
 import { type Plan, resolved } from './plan.ts';
-import { createRandom, type Random, seedOf } from './random.ts';
 import { SoakError } from './soak-error.ts';
-import type { SoakClientView, SoakView } from './soak-scope.ts';
 
 interface Surroundings {
   readonly driver: Driver;

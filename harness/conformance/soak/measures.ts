@@ -1,11 +1,11 @@
 /** Turns the counts of a phase into the figures that the bounds limit, each with its explanation. */
 import type { NodeId } from '../../../impl/protocol.ts';
+import type { Growth } from '../model/soak-scope.ts';
 import { frequentMessages, grownParts, rounded, stuckNodes } from './explain.ts';
 import type { Phase, Wait } from './meter.ts';
 import { type BoundName, isWaiver, limitOf } from './plan.ts';
 import type { Session } from './session.ts';
 import { type Sizes, sizesOf } from './sizes.ts';
-import type { Growth } from './soak-scope.ts';
 
 /** Whether waits are bounded for each client, or only for the cluster as a whole. */
 export function isFair({ plan }: Session): boolean {

@@ -1,8 +1,8 @@
 /** Counts what happens in each phase of a run: messages, calls, successes, and how long clients wait for a success. */
 import type { Envelope, NodeId } from '../../../impl/protocol.ts';
+import type { SoakPhase } from '../model/soak-scope.ts';
 import type { Agenda } from './agenda.ts';
 import { bytesOf } from './sizes.ts';
-import type { SoakPhase } from './soak-scope.ts';
 
 export interface Traffic {
   messages: number;

@@ -4,6 +4,8 @@
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
+import type { SoakPhase } from '../model/soak-scope.ts';
+import type { StressRun } from '../model/stress-scope.ts';
 import { rounded } from './explain.ts';
 import { checkHistory, checkObject, type HistoryVerdict } from './history-check.ts';
 import { beginLastingFault } from './lasting-fault.ts';
@@ -22,10 +24,8 @@ import {
 import type { Phase } from './meter.ts';
 import { limitOf, type Plan, type PlannedFault, resolved } from './plan.ts';
 import { type RunOptions, RunStopped, Session } from './session.ts';
-import type { SoakPhase } from './soak-scope.ts';
 import { applyStress, restartWithOtherOptions, restoreOptions } from './stress/conditions.ts';
 import { whyLeftOut } from './stress/stress-plan.ts';
-import type { StressRun } from './stress/stress-scope.ts';
 import { lateTicksMax, TransientFaultInjector } from './transient-faults.ts';
 
 /** A finished run. */

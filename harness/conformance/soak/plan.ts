@@ -2,14 +2,14 @@
 import fc from 'fast-check';
 import type { NodeId, Protocol } from '../../../impl/protocol.ts';
 import { type Fault, usualFaults } from '../../simulation/fault.ts';
-import type { Model } from '../model.ts';
-import { type Recorded, recordedBound } from '../recorded.ts';
-import { defaultSeed } from '../replay/replay.ts';
-import { withChecksOf } from '../setup.ts';
-import { seedOf } from './random.ts';
+import type { Model } from '../model/model.ts';
+import { type Recorded, recordedBound } from '../model/recorded.ts';
+import { withChecksOf } from '../model/setup.ts';
+import type { Growth, LastingFault, SoakBounds, SoakScope, Waiver } from '../model/soak-scope.ts';
+import type { StressRun } from '../model/stress-scope.ts';
+import { seedOf } from '../run/random.ts';
+import { defaultSeed } from '../run/rounds.ts';
 import { SoakError } from './soak-error.ts';
-import type { Growth, LastingFault, SoakBounds, SoakScope, Waiver } from './soak-scope.ts';
-import type { StressRun } from './stress/stress-scope.ts';
 
 export type BoundName = keyof SoakBounds;
 

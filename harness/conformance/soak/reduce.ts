@@ -1,5 +1,5 @@
 /** Simplifies a failing run: drops fault phases and kinds of faults as long as the same bound is violated. */
-import type { IsOver } from '../explain/investigation.ts';
+import type { IsOver } from '../shrink/investigation.ts';
 import { performRun } from './phases.ts';
 import type { Plan } from './plan.ts';
 import type { Violation } from './session.ts';

@@ -4,15 +4,15 @@
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
-import type { TimedStep } from '../timed/timed-property.ts';
+import type { SoakCheck, SoakView } from '../model/soak-scope.ts';
+import type { TimedStep } from '../model/timed/timed-property.ts';
+import { createRandom, seedOf } from '../run/random.ts';
 import { Driver } from './driver.ts';
 import { commonestStep, lastSteps, rounded, timeline } from './explain.ts';
 import { Load } from './load.ts';
 import { Meter } from './meter.ts';
 import { type BoundName, limitOf, type Plan, resolved } from './plan.ts';
-import { createRandom, seedOf } from './random.ts';
 import { bytesOf } from './sizes.ts';
-import type { SoakCheck, SoakView } from './soak-scope.ts';
 import { StepChecks } from './step-checks.ts';
 
 export interface Violation {

@@ -1,7 +1,7 @@
 /** Estimated sizes of messages, states and disks. A number always counts as four bytes, so a counter does not grow. */
 import { filesOf } from '../../simulation/disk.ts';
+import type { Growth } from '../model/soak-scope.ts';
 import type { Machine } from './machine.ts';
-import type { Growth } from './soak-scope.ts';
 
 export function bytesOf(value: unknown): number {
   if (typeof value === 'string') return value.length + 1;

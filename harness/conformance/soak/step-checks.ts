@@ -2,11 +2,11 @@
 
 import type { NodeId } from '../../../impl/protocol.ts';
 import { filesOf } from '../../simulation/disk.ts';
-import { compactionProblem } from '../compaction.ts';
-import { comparisonLines, forgetComparison } from '../compared.ts';
-import { type NodeInvariant, violatedNodeInvariant } from '../node-invariant.ts';
-import type { StepProperty } from '../step-property.ts';
-import type { TimedObserver, TimedProperty, TimedStep } from '../timed/timed-property.ts';
+import { compactionProblem } from '../model/compaction.ts';
+import { comparisonLines, forgetComparison } from '../model/compared.ts';
+import { type NodeInvariant, violatedNodeInvariant } from '../model/node-invariant.ts';
+import type { StepProperty } from '../model/step-property.ts';
+import type { TimedObserver, TimedProperty, TimedStep } from '../model/timed/timed-property.ts';
 import type { Driver } from './driver.ts';
 import { type Plan, resolved } from './plan.ts';
 

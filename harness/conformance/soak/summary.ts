@@ -1,4 +1,7 @@
 /** Adds up the runs of a soak: the figures, the status of each bound, and what is too little evidence. */
+
+import { stressConditions } from '../model/stress-scope.ts';
+import type { SoakBoundResult, SoakResult } from '../result/soak-result.ts';
 import { rounded } from './explain.ts';
 import type { Run } from './phases.ts';
 import {
@@ -11,9 +14,7 @@ import {
   transientFaultsOf,
 } from './plan.ts';
 import type { Figure } from './session.ts';
-import type { SoakBoundResult, SoakResult } from './soak-result.ts';
 import { whyLeftOut } from './stress/stress-plan.ts';
-import { stressConditions } from './stress/stress-scope.ts';
 
 type Totals = Pick<
   SoakResult,

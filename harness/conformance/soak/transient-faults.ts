@@ -2,10 +2,10 @@
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import { flipBit, unsynced } from '../../simulation/disk.ts';
 import type { Fault } from '../../simulation/fault.ts';
+import { createRandom, type Random, seedOf } from '../run/random.ts';
 import type { Driver, StepFaults } from './driver.ts';
 import type { Machine } from './machine.ts';
 import { type Plan, resolved } from './plan.ts';
-import { createRandom, type Random, seedOf } from './random.ts';
 
 const messageFaults: readonly Fault[] = ['loss', 'duplication', 'reordering'];
 /** The longest extra delay of a reordered message. */

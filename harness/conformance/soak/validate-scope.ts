@@ -1,9 +1,10 @@
 /** Checks the shape of a model's `soak`. Node does not check types, and a misspelled field would check nothing. */
+
+import type { SoakScope } from '../model/soak-scope.ts';
+import { stressConditions } from '../model/stress-scope.ts';
 import { lastingFaultKinds } from './lasting-fault.ts';
 import { boundNames, lastingFaultsOf, transientFaultKinds } from './plan.ts';
 import { SoakError } from './soak-error.ts';
-import type { SoakScope } from './soak-scope.ts';
-import { stressConditions } from './stress/stress-scope.ts';
 
 const stressFields = ['build', 'adaptsToDelay', 'servesWithout', 'waived', 'keptOptions'];
 

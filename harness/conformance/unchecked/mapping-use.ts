@@ -5,7 +5,7 @@
 import type { Envelope, NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import type { NodeWorld, World } from '../../simulation/world.ts';
-import { type Mapping, type MappingContext, stutter } from '../mapping/mapping.ts';
+import { type Mapping, type MappingContext, stutter } from '../model/mapping.ts';
 import { type Change, differs, type Occurrence, timerKind } from './sample.ts';
 import { lookUp, replaced } from './state-fields.ts';
 

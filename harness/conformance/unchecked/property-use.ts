@@ -7,9 +7,9 @@ import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import type { World } from '../../simulation/world.ts';
-import type { Model } from '../model.ts';
+import type { Model } from '../model/model.ts';
+import type { TimedProperty } from '../model/timed/timed-property.ts';
 import { planOf, resolved } from '../soak/plan.ts';
-import type { TimedProperty } from '../timed/timed-property.ts';
 import { differs, type Occurrence, type SampledRun, spread, timerKind } from './sample.ts';
 import { hasFields, isRecord, pathBelow, roleOf } from './state-fields.ts';
 

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { sameData } from '../../simulation/same.ts';
 import type { World } from '../../simulation/world.ts';
-import type { Model } from '../model.ts';
+import type { Model } from '../model/model.ts';
 import { fieldsOf, lookUp, roleOf } from './state-fields.ts';
 
 /** A run, and the model in its variation. */

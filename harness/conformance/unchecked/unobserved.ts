@@ -1,10 +1,12 @@
 /** Finds the fields, message types and timers that nothing looks at, and the options that never vary, in a sample of runs. */
 import type { Spec } from '../../tla/spec.ts';
-import type { Model } from '../model.ts';
-import { scenarioRuns } from '../replay/play-scenario.ts';
-import { allHistories, defaultSeed } from '../replay/replay.ts';
-import { unchecked } from '../replay/run.ts';
-import { stageOf } from '../replay/stage.ts';
+import type { Model } from '../model/model.ts';
+import { allHistories } from '../replay/histories.ts';
+import type { UncheckedResult, Unobserved } from '../result/unchecked-result.ts';
+import { scenarioRuns } from '../run/play-scenario.ts';
+import { defaultSeed } from '../run/rounds.ts';
+import { unchecked } from '../run/run.ts';
+import { stageOf } from '../run/stage.ts';
 import { fixedFields, initialWorlds } from './fixed-options.ts';
 import { mapsField, mapsMessage, mapsTimer } from './mapping-use.ts';
 import {
@@ -15,7 +17,6 @@ import {
   timedPropertyUses,
 } from './property-use.ts';
 import { type Occurrence, type Role, Sample, type SampledRun, spread } from './sample.ts';
-import type { UncheckedResult, Unobserved } from './unchecked-result.ts';
 
 /** The sampled histories of the fixed scope. Those with a setting follow in proportion. */
 const historiesMax = 24;

@@ -34,7 +34,7 @@ export interface ReplicatedType<Input = unknown> {
 export interface Wrong {
   /** An index into the readings. */
   readonly reading: number;
-  readonly complaint: string;
+  readonly errorText: string;
 }
 
 /** A replicated counter: a read returns the sum of the visible amounts. A `decrement` subtracts. */
@@ -87,12 +87,12 @@ type Spend = (() => void) | undefined;
 function firstWrong<Input>(
   readings: readonly Reading<Input>[],
   spend: Spend,
-  complaintOf: (reading: Reading<Input>) => string | undefined,
+  errorTextOf: (reading: Reading<Input>) => string | undefined,
 ): Wrong | undefined {
   for (const [reading, one] of readings.entries()) {
     spend?.();
-    const complaint = complaintOf(one);
-    if (complaint !== undefined) return { reading, complaint };
+    const errorText = errorTextOf(one);
+    if (errorText !== undefined) return { reading, errorText };
   }
   return undefined;
 }
@@ -180,13 +180,13 @@ function wrongOrder(readings: readonly Reading<ListInput>[], spend: Spend): Wron
   return firstWrong(readings, spend, ({ value, visible }) => {
     const list = value as readonly string[];
     const elems = elementsById(visible);
-    const complaints = [
+    const problems = [
       ...visible.map(({ input }) =>
         input.type === 'insert' ? order(elems.get(input.after), input.elem) : undefined,
       ),
       ...list.map((elem, place) => order(list[place - 1], elem)),
     ];
-    return complaints.find((one) => one !== undefined);
+    return problems.find((one) => one !== undefined);
   });
 }
 

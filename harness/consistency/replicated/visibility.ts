@@ -39,7 +39,7 @@ export type VisibilityVerdict =
   /** `operations`: the history indices of the operations that show the violation. */
   | {
       readonly verdict: 'violation';
-      readonly complaint: string;
+      readonly errorText: string;
       readonly operations: readonly number[];
     };
 
@@ -109,7 +109,7 @@ function check(history: History, options: Setting): VisibilityVerdict {
 }
 
 const operationsShown = 8;
-const complaintMax = 280;
+const errorTextMax = 280;
 
 /**
  * Formats a violation that `checkVisibility` found.
@@ -129,14 +129,14 @@ export function explainVisibility(
   const shown = verdict.operations.slice(-operationsShown).map((index) => history[index]!);
   const hidden = verdict.operations.length - shown.length;
   return [
-    ...wrapped(`${shortened(verdict.complaint, complaintMax)}:`),
+    ...wrapped(`${shortened(verdict.errorText, errorTextMax)}:`),
     ...(hidden > 0 ? [`  (after ${hidden} earlier updates)`] : []),
     ...listOperations(shown, describe, faults),
   ].join('\n');
 }
 
-function violation(complaint: string, ...observers: readonly Observer[]): VisibilityVerdict {
-  return { verdict: 'violation', complaint, operations: observers.map(({ index }) => index) };
+function violation(errorText: string, ...observers: readonly Observer[]): VisibilityVerdict {
+  return { verdict: 'violation', errorText, operations: observers.map(({ index }) => index) };
 }
 
 type Updates = ReadonlyMap<string, Observer>;
@@ -244,8 +244,8 @@ function findWrongAnswer(
     const wrong = type.judge(readings, spend);
     if (wrong === undefined) continue;
     const reader = all[wrong.reading] as Observer;
-    const complaint = `a read of ${object} (${type.name}) does not match the updates it saw: ${wrong.complaint}`;
-    return violation(complaint, ...visibleOf(reader, updates), reader);
+    const errorText = `a read of ${object} (${type.name}) does not match the updates it saw: ${wrong.errorText}`;
+    return violation(errorText, ...visibleOf(reader, updates), reader);
   }
   return undefined;
 }

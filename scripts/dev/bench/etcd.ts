@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { pause } from '../../test-drive/load.ts';
 import type { Store } from './measured-store.ts';
 
-const patienceMillis = 1_000;
+const timeoutMillis = 1_000;
 
 /** Ports that were free a moment ago. */
 async function freePorts(count: number): Promise<readonly number[]> {
@@ -78,7 +78,7 @@ async function killed(server: ChildProcess): Promise<void> {
 /** Whether the request succeeded. */
 function post(url: string, content: object, agent: Agent): Promise<boolean> {
   return new Promise((resolve) => {
-    const asked = request(url, { method: 'POST', agent, timeout: patienceMillis }, (answer) => {
+    const asked = request(url, { method: 'POST', agent, timeout: timeoutMillis }, (answer) => {
       answer.resume();
       answer.on('end', () => resolve(answer.statusCode === 200));
       answer.on('error', () => resolve(false));

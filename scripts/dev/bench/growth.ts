@@ -3,7 +3,7 @@
  * write has a new key. The cost at n keys is the processor time of all nodes for the writes from n/2 to n, divided by their
  * number, so it includes timers, compaction and garbage collection.
  */
-import type { Model } from '../../../harness/conformance/model.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import type { NodeId, Protocol } from '../../../impl/protocol.ts';
 import { writeAheadLog } from '../../../impl/write-ahead-log/write-ahead-log.ts';

@@ -2,16 +2,18 @@
  * Measures how many events random histories need to detect a mutant, without hints, scenarios or
  * refinement. It counts events rather than seconds, so machine load does not matter.
  */
-import { eventListOf } from '../../../harness/conformance/explain/failure.ts';
+
+import { replayEvents } from '../../../harness/conformance/checks/replay.ts';
 import { MappingError } from '../../../harness/conformance/mapping/dictionary.ts';
 import { bind } from '../../../harness/conformance/mapping/session.ts';
-import type { Model } from '../../../harness/conformance/model.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
 import { createModuleGraph } from '../../../harness/conformance/mutants/module-graph.ts';
 import { applyPatches, loadCompiler } from '../../../harness/conformance/mutants/patch.ts';
-import { allHistories, replayEvents } from '../../../harness/conformance/replay/replay.ts';
-import { inVariation } from '../../../harness/conformance/replay/variation.ts';
+import { allHistories } from '../../../harness/conformance/replay/histories.ts';
+import { eventListOf } from '../../../harness/conformance/run/run.ts';
+import { inVariation } from '../../../harness/conformance/run/variation.ts';
 import { moduleHost } from '../../../harness/files.ts';
-import { loadFor } from '../../../harness/home.ts';
+import { loadFor } from '../../../harness/project-paths.ts';
 import { ProgramError } from '../../../harness/simulation/program-error.ts';
 import type { Spec } from '../../../harness/tla/spec.ts';
 import { locateModel } from '../../models/located-model.ts';
@@ -32,16 +34,16 @@ export async function* huntBugs(
   protocol: string,
   { bugs, seeds, eventsMax }: HuntOptions,
 ): AsyncGenerator<{ readonly bug: string; readonly events: readonly Hunt[] }> {
-  const { home, ...honest } = await locateModel(protocol);
-  const spec = await loadFor(home, honest.replay.config);
-  const host = moduleHost(home.root ?? '.', home.load);
+  const { project, ...honest } = await locateModel(protocol);
+  const spec = await loadFor(project, honest.replay.config);
+  const host = moduleHost(project.root ?? '.', project.load);
   const graph = createModuleGraph(host);
   const compiler = await loadCompiler();
   const all = honest.mutants.flatMap(({ name, code }) => (code ? [{ name, code }] : []));
   const every = Math.max(1, all.length / (bugs ?? all.length));
   for (const { name, code } of all.filter((_, index) => index % every < 1)) {
     const patched = applyPatches(code, host.read, compiler);
-    const { model } = await graph.load(home.model as string, patched);
+    const { model } = await graph.load(project.model as string, patched);
     const hunt = (seed: number) => eventsUntil({ honest, spec, seed, eventsMax }, model as Model);
     yield { bug: name, events: seeds.map(hunt) };
   }

@@ -2,13 +2,14 @@
  * `npm run bench -- quick [protocol...]`: how many named mutants of the code the quick check of `npm test` detects,
  * without their hints. The target is three quarters.
  */
+
+import { quickCheck } from '../../../harness/conformance/checks/quick-check.ts';
 import { MappingError } from '../../../harness/conformance/mapping/dictionary.ts';
-import type { Model } from '../../../harness/conformance/model.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
 import { createModuleGraph } from '../../../harness/conformance/mutants/module-graph.ts';
 import { applyPatches, loadCompiler } from '../../../harness/conformance/mutants/patch.ts';
-import { quickCheck } from '../../../harness/conformance/quick-check.ts';
 import { moduleHost } from '../../../harness/files.ts';
-import { loadFor } from '../../../harness/home.ts';
+import { loadFor } from '../../../harness/project-paths.ts';
 import { ProgramError } from '../../../harness/simulation/program-error.ts';
 import { duration, fraction, print } from '../../command/output.ts';
 import { locateModel } from '../../models/located-model.ts';
@@ -24,22 +25,25 @@ export async function measureQuickCheck(protocols: readonly string[]): Promise<v
 
 /** For each mutant, the stage that detects it. Throws if the unmutated code fails. */
 async function stagesIn(protocol: string): Promise<readonly (string | undefined)[]> {
-  const { home, ...model } = await locateModel(protocol);
+  const { project, ...model } = await locateModel(protocol);
   const before = process.cpuUsage();
   const specs = {
-    replay: await loadFor(home, model.replay.config),
-    refine: await loadFor(home, model.refine.config),
+    replay: await loadFor(project, model.replay.config),
+    refine: await loadFor(project, model.refine.config),
   };
   const { failure } = quickCheck(model, specs, { explains: false });
   if (failure !== undefined) throw new Error(`the unmutated ${protocol} fails: ${failure.report}`);
   const { user, system } = process.cpuUsage(before);
-  const host = moduleHost(home.root ?? '.', home.load);
+  const host = moduleHost(project.root ?? '.', project.load);
   const graph = createModuleGraph(host);
   const compiler = await loadCompiler();
   const stages = new Map<string, string | undefined>();
   for (const { name, code } of model.mutants) {
     if (code === undefined) continue;
-    const loaded = await graph.load(home.model as string, applyPatches(code, host.read, compiler));
+    const loaded = await graph.load(
+      project.model as string,
+      applyPatches(code, host.read, compiler),
+    );
     stages.set(name, stageOf(loaded.model as Model, specs));
   }
   const cost = `the check takes ${duration((user + system) / 1e6)} of processor time`;

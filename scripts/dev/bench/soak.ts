@@ -1,5 +1,5 @@
 /** `npm run bench -- soak [protocol...]`: the events that the soak simulates in a second of processor time. */
-import { soakModel } from '../../../harness/conformance/soak/soak.ts';
+import { soakModel } from '../../../harness/conformance/checks/soak.ts';
 import { count, print } from '../../command/output.ts';
 import { locateModel } from '../../models/located-model.ts';
 import { median } from './timed.ts';

@@ -57,7 +57,7 @@ export class Tlc {
   private readonly waiting: ((line: string) => void)[] = [];
   private readonly secondsMax: number;
   /** The tail of the JVM's own stderr. */
-  private complaint = '';
+  private errorText = '';
   private runs = 0;
   private last: Promise<unknown> = Promise.resolve();
 
@@ -164,7 +164,7 @@ export class Tlc {
       }, this.secondsMax * 1000);
       this.waiting.push((line) => {
         clearTimeout(timer);
-        if (line === '') reject(new NoAnswer(`the JVM ended: ${this.complaint.trim()}`, false));
+        if (line === '') reject(new NoAnswer(`the JVM ended: ${this.errorText.trim()}`, false));
         else resolve(line);
       });
     });
@@ -188,14 +188,14 @@ export class Tlc {
       if (waiting === undefined) this.arrived.push(line);
       else waiting(line);
     });
-    this.complaint = '';
+    this.errorText = '';
     jvm.stderr.on('data', (text: Buffer) => {
-      this.complaint = `${this.complaint}${text}`.slice(-2000);
+      this.errorText = `${this.errorText}${text}`.slice(-2000);
     });
     // If the JVM dies during a request, `exit` reports it and the request is retried.
     jvm.stdin.on('error', () => {});
     jvm.on('exit', (code, signal) => {
-      this.complaint += ` (exit ${code ?? signal})`;
+      this.errorText += ` (exit ${code ?? signal})`;
       // A JVM that was killed after a timeout must not affect requests to its successor.
       if (this.jvm !== jvm) return;
       this.jvm = undefined;

@@ -1,7 +1,7 @@
 /** `lockstep test-drive --system` and `--bin`: runs an external system under load and faults, and reports the verdict. */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { worst } from '../../../harness/conformance/result.ts';
+import { worst } from '../../../harness/conformance/result/result.ts';
 import { formatNdjson } from '../../../harness/consistency/formats/ndjson.ts';
 import { exitCodeOf } from '../../command/exit-codes.ts';
 import {

@@ -4,15 +4,15 @@ import { expect, test, vi } from 'vitest';
 import { askControl } from '../../../scripts/cluster/control.ts';
 import { readClusterFile } from '../../../scripts/cluster/data-folder.ts';
 import { temporaryFolder } from '../../runtime/temporary-folder.ts';
-import { patienceMillis, runHere } from './started.ts';
+import { runHere, timeoutMillis } from './started.ts';
 
 /** Asks as soon as the cluster has written its file, which it does before its nodes are up. */
 async function ask(data: string, ...words: readonly string[]) {
   const file = await vi.waitUntil(() => readClusterFile(data), {
-    timeout: patienceMillis,
+    timeout: timeoutMillis,
     interval: 1,
   });
-  return askControl(file, { words }, patienceMillis);
+  return askControl(file, { words }, timeoutMillis);
 }
 
 test('a starting cluster takes an operation that its workload offers only later', async () => {

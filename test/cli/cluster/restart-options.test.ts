@@ -8,15 +8,15 @@ import { type ClusterFile, readClusterFile } from '../../../scripts/cluster/data
 import { isWhole } from '../../effort.ts';
 import { temporaryFolder } from '../../runtime/temporary-folder.ts';
 import { lockstep } from '../command.ts';
-import { patienceMillis, runHere } from './started.ts';
+import { runHere, timeoutMillis } from './started.ts';
 
 const eventually = (check: () => unknown) =>
-  vi.waitFor(check, { timeout: patienceMillis, interval: 500 });
+  vi.waitFor(check, { timeout: timeoutMillis, interval: 500 });
 
 function clusterOf(name: string) {
   const data = temporaryFolder();
   const call = (words: string) =>
-    askControl(readClusterFile(data) as ClusterFile, { words: words.split(' ') }, patienceMillis);
+    askControl(readClusterFile(data) as ClusterFile, { words: words.split(' ') }, timeoutMillis);
   return {
     data,
     start: (nodes: number) => runHere(name, { data, tick: 10, nodes }),

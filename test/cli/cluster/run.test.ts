@@ -7,7 +7,7 @@ import { root } from '../../../scripts/repository.ts';
 import { isWhole } from '../../effort.ts';
 import { lockstep } from '../command.ts';
 import { freePort } from '../free-port.ts';
-import { patienceMillis, startRun } from './started.ts';
+import { startRun, timeoutMillis } from './started.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'lockstep-cluster-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -55,7 +55,7 @@ test.runIf(isWhole)(
     });
     const [, node] = await again.until(/process (\d+)/);
     again.child.kill('SIGKILL');
-    const end = performance.now() + patienceMillis;
+    const end = performance.now() + timeoutMillis;
     while (isAlive(Number(node)) && performance.now() < end)
       await new Promise((resolve) => setTimeout(resolve, 20));
     expect(isAlive(Number(node))).toBe(false);
@@ -68,7 +68,7 @@ test.runIf(isWhole)('an operator can tell the leader who shall lead', async () =
   const asked = (...words: string[]) => call('--data', 'orders', ...words);
   // On a busy machine others may take over meanwhile.
   for (const next of ['s1', 's2', 's3']) {
-    const end = performance.now() + patienceMillis;
+    const end = performance.now() + timeoutMillis;
     while (!(await asked()).includes(`${next}: leads`) && performance.now() < end)
       await asked('transfer', next);
     expect(await asked()).toContain(`${next}: leads`);

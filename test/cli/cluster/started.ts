@@ -8,7 +8,7 @@ import { root } from '../../../scripts/repository.ts';
 import { type RunCommandOptions, run } from '../../../scripts/run.ts';
 
 /** The machine may be busy: this is how long nothing may happen before the test gives up. */
-export const patienceMillis = 120_000;
+export const timeoutMillis = 120_000;
 
 interface Started {
   readonly child: ChildProcess;
@@ -34,7 +34,7 @@ export function startRun(home: string, words: readonly string[]): Started {
   return {
     child,
     async until(pattern) {
-      const end = performance.now() + patienceMillis;
+      const end = performance.now() + timeoutMillis;
       for (;;) {
         const found = pattern.exec(text);
         if (found !== null) return found;
@@ -75,7 +75,7 @@ export async function runHere(word: string, options: RunCommandOptions): Promise
     ),
   );
   const until = async (pattern: RegExp): Promise<void> => {
-    const end = performance.now() + patienceMillis;
+    const end = performance.now() + timeoutMillis;
     while (!pattern.test(text)) {
       const hasEnded = (await Promise.race([exit, pause(10)])) !== undefined;
       if (hasEnded || performance.now() > end) throw new Error(`no ${pattern} in\n${text}`);

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Model } from '../../../harness/conformance/model.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
 import { findTargets, modelTargets } from '../../../scripts/engine/target.ts';
 import { root, rootModule } from '../../../scripts/repository.ts';
 

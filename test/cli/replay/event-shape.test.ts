@@ -23,7 +23,7 @@ describe('an event', () => {
     for (const name of protocolNames()) {
       const { replay } = await loadModel(name);
       const world = createWorld(replay.protocol, replay.options);
-      const [first] = replay.outside(world);
+      const [first] = replay.workload(world);
       worlds.push(world, first === undefined ? undefined : run(world, [first]).at(-1)?.after);
     }
     const events = worlds.flatMap((world) => (world ? enabledEvents(world, scope) : []));

@@ -3,12 +3,12 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { migrate } from '../../../harness/conformance/replay/migrate.ts';
-import { readTrace } from '../../../harness/conformance/trace/trace.ts';
-import { validate } from '../../../harness/conformance/trace/validate.ts';
-import { loadFor } from '../../../harness/home.ts';
+import { loadFor } from '../../../harness/project-paths.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
+import { readTrace } from '../../../harness/validation/trace/trace.ts';
+import { validate } from '../../../harness/validation/trace/validate.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
 import { parseRun } from '../../../scripts/replay/failure-file.ts';
 import { openList } from '../../../scripts/replay/older-list.ts';
@@ -127,7 +127,7 @@ test('the same trace is a violation if it claims the current revision', async ()
 
 test('a trace is read with the names that the variables had in its revision', async () => {
   const model = await locateModel('two-phase-commit');
-  const spec = await loadFor(model.home, model.replay.config);
+  const spec = await loadFor(model.project, model.replay.config);
   const text = readFileSync(trace('two-phase-commit'), 'utf8').replaceAll(
     /"phase\b(?=["[])/g,
     '"stage',

@@ -2,14 +2,14 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { stutter } from '../../../harness/conformance/mapping/mapping.ts';
 import { bind } from '../../../harness/conformance/mapping/session.ts';
-import { arrive, crash, restart } from '../../../harness/conformance/moves.ts';
-import { scenarioRuns } from '../../../harness/conformance/replay/play-scenario.ts';
-import { histories } from '../../../harness/conformance/replay/replay.ts';
-import { checksOf } from '../../../harness/conformance/replay/run.ts';
-import type { Move } from '../../../harness/conformance/scenario.ts';
-import { loadFor } from '../../../harness/home.ts';
+import { stutter } from '../../../harness/conformance/model/mapping.ts';
+import { arrive, crash, restart } from '../../../harness/conformance/model/moves.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
+import { histories } from '../../../harness/conformance/replay/histories.ts';
+import { scenarioRuns } from '../../../harness/conformance/run/play-scenario.ts';
+import { checksOf } from '../../../harness/conformance/run/run.ts';
+import { loadFor } from '../../../harness/project-paths.ts';
 import { type Applied, applyAll, applyDetailed, run } from '../../../harness/simulation/apply.ts';
 import { emptyDisk, filesOf } from '../../../harness/simulation/disk.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
@@ -35,9 +35,9 @@ import { temporaryFolder } from '../../runtime/temporary-folder.ts';
 /** As the nodes would have written it, with the number of the step as the time. */
 function write(folder: string, nodes: readonly string[], steps: readonly Applied[]): void {
   const journals = nodes.map((node) => {
-    const home = folderOf(folder, node);
-    mkdirSync(home, { recursive: true });
-    const journal = new Journal(home);
+    const project = folderOf(folder, node);
+    mkdirSync(project, { recursive: true });
+    const journal = new Journal(project);
     journal.begin({ at: 0, input: { type: 'restart', node }, records: 0 });
     journal.end();
     return [node, journal] as const;
@@ -64,7 +64,7 @@ test.each(['two-phase-commit', 'saga', 'idempotency-keys'])('%s', async (name) =
   // A journal has no events of a simulated clock, and a real cluster runs the fixed scope.
   const { clock: _clock, settings: _settings, ...fixed } = located.replay;
   const model = { ...located, replay: { ...fixed, faults } };
-  const spec = await loadFor(model.home, model.replay.config);
+  const spec = await loadFor(model.project, model.replay.config);
   const { protocol, options } = model.replay;
   const crashes = { idle: 0, cut: 0 };
   for (const run of histories(model, bind(spec, model.mapping, model.replay), { histories: 8 })) {
@@ -110,7 +110,7 @@ const sound = { failure: undefined, unjudged: undefined };
 
 test('what a killed process had yet to send is lost with its connections', async () => {
   const model = await locateModel('two-phase-locking');
-  const spec = await loadFor(model.home, model.replay.config);
+  const spec = await loadFor(model.project, model.replay.config);
   const { protocol, options } = model.replay;
   const first = createWorld(protocol, options);
   const session = bind(spec, model.mapping, model.replay);
@@ -134,7 +134,7 @@ test('what a killed process had yet to send is lost with its connections', async
 
 test('the specification is asked about it where connections lose nothing else', async () => {
   const model = await locateModel('http');
-  const spec = await loadFor(model.home, model.replay.config);
+  const spec = await loadFor(model.project, model.replay.config);
   const session = bind(spec, model.mapping, model.replay);
   const lose: Move = ({ network }) =>
     network.inFlight.map((message) => ({ type: 'drop', message }));
@@ -182,7 +182,7 @@ test('a sync that fails on a real disk becomes an event, and what it has lost is
   const { protocol, options } = model.replay;
   const folder = temporaryFolder();
   write(folder, protocol.nodes, []);
-  const home = folderOf(folder, 'store');
+  const project = folderOf(folder, 'store');
   const started = async (): Promise<{
     node: RealNode;
     disk: FaultyDisk;
@@ -193,7 +193,7 @@ test('a sync that fails on a real disk becomes an event, and what it has lost is
     const node = await openNode({
       protocol,
       self: 'store',
-      folder: home,
+      folder: project,
       cluster: 'c',
       calls: disk.calls,
       keepsRecords: true,
@@ -221,7 +221,7 @@ test('a sync that fails on a real disk becomes an event, and what it has lost is
   const failed = events.filter((event) => event.type === 'sync' && event.outcome === 'io error');
   expect(failed).toHaveLength(2);
   const { world } = applyAll(createWorld(protocol, options), events);
-  const files = new Folder(join(home, 'files'), systemCalls).read();
+  const files = new Folder(join(project, 'files'), systemCalls).read();
   expect(filesOf(world.nodes.get('store')?.disk ?? emptyDisk)).toEqual(files);
   expect(await runRecorded(model, events)).toEqual(sound);
 });

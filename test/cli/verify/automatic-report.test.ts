@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type {
   AutomaticMutant,
   AutomaticResult,
-} from '../../../harness/conformance/mutants/mutants-result.ts';
+} from '../../../harness/conformance/result/mutants-result.ts';
 import { automaticLines } from '../../../scripts/mutants/automatic-report.ts';
 import { reproduceMutants } from '../../../scripts/verify/reproduce.ts';
 

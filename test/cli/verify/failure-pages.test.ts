@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { ProtocolResult } from '../../../harness/conformance/verify-result.ts';
+import type { ProtocolResult } from '../../../harness/conformance/result/verify-result.ts';
 import { writeFailurePages } from '../../../scripts/verify/failure-pages.ts';
 import { isWhole } from '../../effort.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { complaintsOf } from '../../../harness/conformance/complaints.ts';
+import { problemsOf } from '../../../harness/conformance/report/problems.ts';
 import { verify } from '../../../harness/verify.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
 import { OwnFolder } from '../own-folder.ts';
@@ -42,7 +42,7 @@ test('verify skips the mutants after a violation', async () => {
   expect(JSON.parse(stdout).protocols).toMatchObject([skipped]);
   expect(junit()).toMatch(/name="mutants"[^>]*><skipped/);
   const model = await locateModel(join(own.path, 'tally'));
-  const result = await verify(model, model.home);
+  const result = await verify(model, model.project);
   expect(result).toMatchObject(skipped);
-  expect(complaintsOf(result)).not.toMatch(/survived|no mutants/);
+  expect(problemsOf(result)).not.toMatch(/survived|no mutants/);
 });

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import type { RefineResult } from '../../../harness/conformance/result.ts';
+import type { RefineResult } from '../../../harness/conformance/result/result.ts';
 import { CommandError } from '../../../scripts/command/command-error.ts';
 import { exitCodes } from '../../../scripts/command/exit-codes.ts';
 import { type PartJob, type PartPool, partPool } from '../../../scripts/verify/part-pool.ts';

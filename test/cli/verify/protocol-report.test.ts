@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Failure } from '../../../harness/conformance/result.ts';
+import type { Failure } from '../../../harness/conformance/result/result.ts';
 import { mutantTable, partLines, protocolLines } from '../../../scripts/verify/protocol-report.ts';
 import { protocolTable } from '../../../scripts/verify/protocol-table.ts';
 import { reproduce } from '../../../scripts/verify/reproduce.ts';

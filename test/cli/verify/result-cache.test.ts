@@ -15,10 +15,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { Model } from '../../../harness/conformance/model.ts';
-import type { AutomaticMutant } from '../../../harness/conformance/mutants/mutants-result.ts';
-import type { RefineResult } from '../../../harness/conformance/result.ts';
-import { loadFor } from '../../../harness/home.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
+import type { AutomaticMutant } from '../../../harness/conformance/result/mutants-result.ts';
+import type { RefineResult } from '../../../harness/conformance/result/result.ts';
+import { loadFor } from '../../../harness/project-paths.ts';
 import { verifyPart } from '../../../harness/verify.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
 import { root as repository } from '../../../scripts/repository.ts';
@@ -302,8 +302,8 @@ test('the parts read nothing that is not looked at', async () => {
   try {
     const model = await locateModel(name);
     const few = { ...model, mutants: model.mutants.slice(0, 1), mutationScore: undefined };
-    for (const { file } of model.configs) await loadFor(model.home, file);
-    await verifyPart('mutants', few as unknown as Model, model.home);
+    for (const { file } of model.configs) await loadFor(model.project, file);
+    await verifyPart('mutants', few as unknown as Model, model.project);
   } finally {
     fs.readFileSync = spied;
     syncBuiltinESMExports();

@@ -3,9 +3,9 @@
  * visible until it is shown, so a mapping can leave it to be inferred.
  */
 
-import { defineModel } from '../../../harness/conformance/define-model.ts';
-import { defineMapping, inferred } from '../../../harness/conformance/mapping/mapping.ts';
-import type { Model } from '../../../harness/conformance/model.ts';
+import { defineModel } from '../../../harness/conformance/model/define-model.ts';
+import { defineMapping, inferred } from '../../../harness/conformance/model/mapping.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
 import type { NodeWorld } from '../../../harness/simulation/world.ts';
 import { loadSpec } from '../../../harness/tla/engine.ts';
 import { memoryResolver } from '../../../harness/tla/resolver.ts';
@@ -72,13 +72,13 @@ export function dealerModel(show: (state: Dealer) => number, more: Partial<Model
     clients: [],
     program: () => program as never,
   };
-  const outside = () =>
+  const workload = () =>
     ['draw', 'show'].map((input) => ({ type: 'input', node: 'dealer', input }) as const);
   const scope = {
     config: 'MCDealer.cfg',
     protocol,
     options: {},
-    outside,
+    workload,
     faults: [],
     crashesMax: 0,
   };
@@ -91,7 +91,7 @@ export function dealerModel(show: (state: Dealer) => number, more: Partial<Model
     mutants: [],
     replay: { ...scope, histories: 50, eventsMax: 12 },
     refine: { ...scope, worldsMax: 100 },
-    evidence: { operations: 0, bitten: {} },
+    evidence: { operations: 0, effectiveFaults: {} },
     ...more,
   });
 }

@@ -5,7 +5,7 @@
  */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { tlaObject } from '../../../harness/conformance/tla-object.ts';
+import { tlaObject } from '../../../harness/conformance/model/tla-object.ts';
 import type { History } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import type { AnyObject } from '../../../harness/consistency/linearizability/steps.ts';

@@ -1,5 +1,5 @@
 /** The tally with a condition that always fails, so that every mutant appears to be killed. */
-import { patch } from '../../../harness/conformance/mutants/mutant.ts';
+import { patch } from '../../../harness/conformance/model/mutant.ts';
 import { tallyModel } from './tally-model.ts';
 
 export const model = tallyModel({

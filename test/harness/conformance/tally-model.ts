@@ -1,8 +1,8 @@
 /** The tally's mapping and model. A test can inject a bug into each. */
 
-import { defineModel } from '../../../harness/conformance/define-model.ts';
-import { defineMapping, type Mapping } from '../../../harness/conformance/mapping/mapping.ts';
-import type { Model } from '../../../harness/conformance/model.ts';
+import { defineModel } from '../../../harness/conformance/model/define-model.ts';
+import { defineMapping, type Mapping } from '../../../harness/conformance/model/mapping.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
 import type { SequentialObject } from '../../../harness/consistency/history.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { callsOf } from '../../../harness/simulation/history.ts';
@@ -64,7 +64,7 @@ export const counter: SequentialObject<number, unknown, number> = {
   describe: (_input, output, outcome) => `add -> ${outcome === 'ok' ? output : outcome}`,
 };
 
-function outside(callsMax: number): (world: World) => readonly Event[] {
+function workload(callsMax: number): (world: World) => readonly Event[] {
   return (world) =>
     clients
       .filter((node) => callsOf(world, node) < callsMax)
@@ -94,7 +94,7 @@ export function tallyModel({
       config: 'MCTally.cfg',
       protocol,
       options: {},
-      outside: outside(3),
+      workload: workload(3),
       faults: [
         'loss',
         'duplication',
@@ -116,14 +116,17 @@ export function tallyModel({
       config: 'MCTallyRefine.cfg',
       protocol,
       options: { network: 'set' },
-      outside: outside(1),
+      workload: workload(1),
       faults: ['crash', 'crash in the middle of a step'],
       crashesMax: 1,
       crashable: [server],
       worldsMax: 10_000,
     },
     object: counter,
-    evidence: { operations: 100, bitten: { loss: 10, 'crash in the middle of a step': 5 } },
+    evidence: {
+      operations: 100,
+      effectiveFaults: { loss: 10, 'crash in the middle of a step': 5 },
+    },
     mutants: [],
     ...model,
   });

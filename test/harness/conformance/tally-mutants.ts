@@ -1,5 +1,5 @@
 /** The tally's model with its mutants. The mutation tests reload this module with patched sources. */
-import { patch } from '../../../harness/conformance/mutants/mutant.ts';
+import { patch } from '../../../harness/conformance/model/mutant.ts';
 import { tallyModel } from './tally-model.ts';
 
 const file = 'test/harness/conformance/tally.ts';

@@ -1,5 +1,5 @@
 /** The tally with scenarios, as a module of its own: a mutant's hint may name one. */
-import { patch } from '../../../harness/conformance/mutants/mutant.ts';
+import { patch } from '../../../harness/conformance/model/mutant.ts';
 import { tallyModel } from './tally-model.ts';
 
 const call = { type: 'call', node: 'c1', operation: 'add' } as const;

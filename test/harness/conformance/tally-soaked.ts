@@ -1,5 +1,5 @@
 /** The tally's model with a soak, which alone checks the duration of the retry timer. */
-import { within } from '../../../harness/conformance/timed/bounds.ts';
+import { within } from '../../../harness/conformance/model/timed/bounds.ts';
 import { type Client, tally } from './tally.ts';
 import { clients, tallyModel } from './tally-model.ts';
 

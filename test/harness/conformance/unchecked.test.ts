@@ -1,10 +1,10 @@
 /** What `verify --details` lists as not checked, and how each kind of check takes an item off the list. */
 import { describe, expect, it } from 'vitest';
-import { defineSettings } from '../../../harness/conformance/define-model.ts';
-import type { Model } from '../../../harness/conformance/model.ts';
-import { nodeInvariant } from '../../../harness/conformance/node-invariant.ts';
-import { stepProperty } from '../../../harness/conformance/step-property.ts';
-import { within } from '../../../harness/conformance/timed/bounds.ts';
+import { defineSettings } from '../../../harness/conformance/model/define-model.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
+import { nodeInvariant } from '../../../harness/conformance/model/node-invariant.ts';
+import { stepProperty } from '../../../harness/conformance/model/step-property.ts';
+import { within } from '../../../harness/conformance/model/timed/bounds.ts';
 import { comparedModules } from '../../../harness/conformance/unchecked/compared-modules.ts';
 import { unobservedIn } from '../../../harness/conformance/unchecked/unobserved.ts';
 import { loadSpec } from '../../../harness/tla/engine.ts';

@@ -227,7 +227,7 @@ describe('a careful program on this disk', () => {
     const steps = run(start, failed);
     expect(steps.at(-1)?.after.nodes.get('f')).toMatchObject({ up: false, diskFaults: 1 });
     expect(files(steps.at(-1)?.after.nodes.get('f')?.disk as Disk)).toEqual({ next: encoded(1) });
-    expect(countFaults(steps)['failed sync']).toEqual({ injected: 1, bitten: 1 });
+    expect(countFaults(steps)['failed sync']).toEqual({ injected: 1, effective: 1 });
   });
 
   it('may be killed without the machine, which is another crash while files are not durable', () => {
@@ -239,8 +239,8 @@ describe('a careful program on this disk', () => {
     expect(crashesOf(written)).toEqual([crash(), crash({ writes: 'cache' })]);
     const killed = run(start, [call, crash({ writes: 'cache' })]);
     expect(countFaults(killed)).toMatchObject({
-      crash: { injected: 1, bitten: 1 },
-      'torn write': { injected: 0, bitten: 0 },
+      crash: { injected: 1, effective: 1 },
+      'torn write': { injected: 0, effective: 0 },
     });
     expect(files(killed.at(-1)?.after.nodes.get('f')?.disk as Disk)).toEqual({ next: encoded(1) });
   });
@@ -272,15 +272,18 @@ describe('a careful program on this disk', () => {
 
   it('counts a torn write as effective only if data is torn', () => {
     const torn = run(start, [call, crash({ writes: [0, 1], torn: 2 })]);
-    expect(countFaults(torn)['torn write']).toEqual({ injected: 1, bitten: 1 });
+    expect(countFaults(torn)['torn write']).toEqual({ injected: 1, effective: 1 });
     const whole = run(start, [call, crash({ writes: [0, 1, 2, 3] })]);
-    expect(countFaults(whole)['torn write']).toEqual({ injected: 1, bitten: 0 });
+    expect(countFaults(whole)['torn write']).toEqual({ injected: 1, effective: 0 });
   });
 
   it('counts bit rot as effective in data that it reads', () => {
     const done = [call, sync('content'), sync('name')];
     const rot: Event = { type: 'rot', node: 'f', file: 'value', offset: 9, bit: 1 };
     expect(valueAfter(...done, rot, crash(), restart)).toEqual({ value: 3, busy: false });
-    expect(countFaults(run(start, [...done, rot]))['bit rot']).toEqual({ injected: 1, bitten: 1 });
+    expect(countFaults(run(start, [...done, rot]))['bit rot']).toEqual({
+      injected: 1,
+      effective: 1,
+    });
   });
 });

@@ -26,8 +26,8 @@ const deliver = (message: Message | ReturnType<typeof ping>): Event => ({
 function bite(fault: Fault, start: World, ...events: Event[]): string {
   const steps = run(start, events);
   expect(steps.map(({ event }) => event)).toEqual(events);
-  const { injected, bitten } = countFaults(steps)[fault];
-  return `${injected}/${bitten}`;
+  const { injected, effective } = countFaults(steps)[fault];
+  return `${injected}/${effective}`;
 }
 
 const pings = (options: WorldOptions = {}) => createWorld(pingPong, { strict: true, ...options });
@@ -167,7 +167,7 @@ describe('the fault counts of a run', () => {
           const { steps, start } = randomRun(picks, setting, { ...everything, faults });
           const account = countFaults(steps);
           for (const fault of faultKinds) {
-            expect(account[fault].bitten).toBeLessThanOrEqual(account[fault].injected);
+            expect(account[fault].effective).toBeLessThanOrEqual(account[fault].injected);
             // A set network loses, repeats and reorders by itself.
             const isInherent = start.options.network === 'set' && /^(dup|reo)/.test(fault);
             if (!faults.includes(fault) && !isInherent) expect(account[fault].injected).toBe(0);
@@ -181,7 +181,7 @@ describe('the fault counts of a run', () => {
     const one = countFaults(run(pings(), [call, { type: 'drop', message: ping(1) }]));
     expect(addFaultCounts(one, addFaultCounts(one, noFaultCounts)).loss).toEqual({
       injected: 2,
-      bitten: 2,
+      effective: 2,
     });
   });
 });

@@ -1,10 +1,11 @@
 /** The simulator reports what would stop a real node, and nothing else. */
 
 import { expect, test } from 'vitest';
+import { replay, replayEvents } from '../../../harness/conformance/checks/replay.ts';
 import { bind } from '../../../harness/conformance/mapping/session.ts';
-import type { Model } from '../../../harness/conformance/model.ts';
-import { histories, replay, replayEvents } from '../../../harness/conformance/replay/replay.ts';
-import { strict } from '../../../harness/conformance/replay/stage.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
+import { histories } from '../../../harness/conformance/replay/histories.ts';
+import { strict } from '../../../harness/conformance/run/stage.ts';
 import { locateConfig } from '../../../harness/files.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';

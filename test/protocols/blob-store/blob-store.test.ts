@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { crash, work } from '../../../harness/conformance/moves.ts';
+import { crash, work } from '../../../harness/conformance/model/moves.ts';
 import {
   arrive,
   filesOf,

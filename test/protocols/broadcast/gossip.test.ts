@@ -1,6 +1,6 @@
 /** Gossip in a large group: how fast a message spreads, what it costs, and that peers are chosen at random. */
 import { expect, test } from 'vitest';
-import { nodeNames } from '../../../harness/conformance/node-names.ts';
+import { nodeNames } from '../../../harness/conformance/model/node-names.ts';
 import { broadcastGroup } from '../../../impl/broadcast/broadcast.ts';
 import type { Member, MemberStep } from '../../../impl/broadcast/member.ts';
 import type { Message } from '../../../impl/broadcast/message.ts';

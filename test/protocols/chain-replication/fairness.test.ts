@@ -3,16 +3,16 @@
  * reason: each waiver is needed for such clients, and none for clients that ask every server.
  */
 import { expect, test } from 'vitest';
-import { call } from '../../../harness/conformance/moves.ts';
-import { replay, replayEvents } from '../../../harness/conformance/replay/replay.ts';
-import { loadFor } from '../../../harness/home.ts';
+import { replay, replayEvents } from '../../../harness/conformance/checks/replay.ts';
+import { call } from '../../../harness/conformance/model/moves.ts';
+import { loadFor } from '../../../harness/project-paths.ts';
 import { chainReplication } from '../../../impl/chain-replication/chain-replication.ts';
 import { clients, servers } from '../../../models/chain-replication/settings.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
 import { cases } from '../../effort.ts';
 
 const model = await locateModel('chain-replication');
-const spec = await loadFor(model.home, model.replay.config);
+const spec = await loadFor(model.project, model.replay.config);
 const register = { type: 'Register', source: 'd', dest: 'master', incarnation: 1 };
 const chain = { servers, founders: ['a', 'b', 'c'], clients, chainLength: 3 };
 

@@ -4,7 +4,8 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { replay } from '../../../harness/conformance/replay/replay.ts';
+import { replay } from '../../../harness/conformance/checks/replay.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
 import type { Operation as Judged } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import { locateConfig } from '../../../harness/files.ts';
@@ -20,15 +21,15 @@ const path = locateConfig(`${specFolder(model.name)}/${model.replay.config}`);
 const spec = await loadSpecFile(rootModule(path), path);
 
 /** A client that writes, and others that read with this bound. */
-function readingWith(bound: number): typeof model {
+function readingWith(bound: number): Model {
   const operations = (client: string, calls: number): Operation[] => [
     client === 'c1'
       ? { type: 'put', key: 'x', value: `v${(calls % 6) + 1}` }
       : { type: 'read', key: 'x', bound },
   ];
-  const outside = workload({ operations, callsMax: 8, retirable: [], retiredMax: 0 });
-  const scope = { ...model.replay, faults: [], crashesMax: 0, histories: 40, outside };
-  const evidence = { operations: 1, bitten: {} };
+  const calls = workload({ operations, callsMax: 8, retirable: [], retiredMax: 0 });
+  const scope = { ...model.replay, faults: [], crashesMax: 0, histories: 40, workload: calls };
+  const evidence = { operations: 1, effectiveFaults: {} };
   // The scenarios are of the whole workload.
   return { ...model, replay: scope, scenarios: [], object: boundedKv(boundMax - 1), evidence };
 }

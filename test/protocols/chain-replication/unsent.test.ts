@@ -2,7 +2,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { stutter } from '../../../harness/conformance/mapping/mapping.ts';
+import { stutter } from '../../../harness/conformance/model/mapping.ts';
 import {
   arrive,
   call,

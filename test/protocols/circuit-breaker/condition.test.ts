@@ -1,6 +1,6 @@
 /** The callers' condition rejects wrong histories, and the next stronger condition does not hold. */
 import { expect, test } from 'vitest';
-import type { Condition, FinishedRun } from '../../../harness/conformance/condition.ts';
+import type { Condition, FinishedRun } from '../../../harness/conformance/model/condition.ts';
 import type { RecordedOperation } from '../../../harness/simulation/world.ts';
 import type { Message } from '../../../impl/circuit-breaker/message.ts';
 import { accurateResults } from '../../../models/circuit-breaker/condition.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { work } from '../../../harness/conformance/moves.ts';
+import { work } from '../../../harness/conformance/model/moves.ts';
 import { type Event, type Move, timer } from '../../../harness/model-api.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { RecordedOperation, World } from '../../../harness/simulation/world.ts';

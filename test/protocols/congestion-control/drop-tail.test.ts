@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { soakModel } from '../../../harness/conformance/soak/soak.ts';
+import { soakModel } from '../../../harness/conformance/checks/soak.ts';
 import { model } from '../../../models/congestion-control/model.ts';
 import { soak } from '../../../models/congestion-control/soak.ts';
 

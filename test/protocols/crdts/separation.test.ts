@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
+import { toHistory } from '../../../harness/conformance/run/operations.ts';
 import type { History, Operation } from '../../../harness/consistency/history.ts';
 import { kv } from '../../../harness/consistency/objects/kv.ts';
 import { judgeRegisters } from '../../../harness/consistency/registers/judge.ts';

@@ -1,5 +1,5 @@
 /** A stage for scenarios of replicas: a world to make moves in (models/crdts/moves.ts), and the trace of a run. */
-import type { Move } from '../../../harness/conformance/scenario.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Protocol } from '../../../impl/protocol.ts';
 import { mapping } from '../../../models/crdts/mapping.ts';

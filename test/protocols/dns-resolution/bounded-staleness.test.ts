@@ -1,6 +1,6 @@
 /** The clients' condition detects answers that are too old. */
 import { expect, test } from 'vitest';
-import { played, timer, work } from '../../../harness/conformance/moves.ts';
+import { played, timer, work } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { dnsResolution } from '../../../impl/dns-resolution/dns-resolution.ts';
 import { boundedStaleness } from '../../../models/dns-resolution/bounded-staleness.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { played, work } from '../../../harness/conformance/moves.ts';
+import { played, work } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import { emptyCache, store } from '../../../impl/dns-resolution/cache.ts';

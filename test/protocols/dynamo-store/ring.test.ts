@@ -1,7 +1,7 @@
 /** The store on a ring: placement, fallback nodes, and data that was written with another ring. */
 import { expect, test } from 'vitest';
-import { arrive, timer } from '../../../harness/conformance/moves.ts';
-import { nodeNames } from '../../../harness/conformance/node-names.ts';
+import { arrive, timer } from '../../../harness/conformance/model/moves.ts';
+import { nodeNames } from '../../../harness/conformance/model/node-names.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { dynamoStore } from '../../../impl/dynamo-store/dynamo-store.ts';
 import { preferenceOf } from '../../../models/dynamo-store/layout.ts';

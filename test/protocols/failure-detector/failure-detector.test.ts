@@ -1,7 +1,7 @@
 /** Invalid options, a lost disk, and a larger group than those of the model. */
 import { describe, expect, test } from 'vitest';
-import { reboot, restart, work } from '../../../harness/conformance/moves.ts';
-import type { Move } from '../../../harness/conformance/scenario.ts';
+import { reboot, restart, work } from '../../../harness/conformance/model/moves.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { failureDetector } from '../../../impl/failure-detector/failure-detector.ts';

@@ -3,8 +3,8 @@
  * fails in a generated history.
  */
 import { expect, test } from 'vitest';
-import type { Condition } from '../../../harness/conformance/condition.ts';
-import { arrive, call, crash } from '../../../harness/conformance/moves.ts';
+import type { Condition } from '../../../harness/conformance/model/condition.ts';
+import { arrive, call, crash } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { DetectorProgram } from '../../../impl/failure-detector/detector-program.ts';
 import { failureDetector } from '../../../impl/failure-detector/failure-detector.ts';

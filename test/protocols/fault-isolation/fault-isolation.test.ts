@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { played, work } from '../../../harness/conformance/moves.ts';
+import { played, work } from '../../../harness/conformance/model/moves.ts';
 import { nodeNames } from '../../../harness/model-api.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';

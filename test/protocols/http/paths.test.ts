@@ -1,7 +1,7 @@
 /** Any text is a valid path or body, and survives a crash. */
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
-import { crash, restart } from '../../../harness/conformance/moves.ts';
+import { crash, restart } from '../../../harness/conformance/model/moves.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { settle } from '../../../harness/simulation/settle.ts';

@@ -1,7 +1,7 @@
 /** The sequential object rejects lost updates and duplicated requests, and nothing else. Invalid options are refused. */
 import { expect, test } from 'vitest';
-import type { Condition } from '../../../harness/conformance/condition.ts';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
+import type { Condition } from '../../../harness/conformance/model/condition.ts';
+import { toHistory } from '../../../harness/conformance/run/operations.ts';
 import type { Operation } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import { http } from '../../../impl/http/http.ts';

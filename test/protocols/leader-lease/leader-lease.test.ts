@@ -1,6 +1,6 @@
 /** What the model does not reach: options, odd names, and replicas that are added to a store. */
 import { expect, test } from 'vitest';
-import { withInitialRecords } from '../../../harness/conformance/wrappers/initial-records.ts';
+import { withInitialRecords } from '../../../harness/conformance/model/wrappers/initial-records.ts';
 import {
   arrive,
   copy,

@@ -3,8 +3,8 @@
  * that exception the condition is more than leases can guarantee, and a generated history shows it.
  */
 import { expect, test } from 'vitest';
-import { arrive, loseAll } from '../../../harness/conformance/moves.ts';
-import type { Move } from '../../../harness/conformance/scenario.ts';
+import { arrive, loseAll } from '../../../harness/conformance/model/moves.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { leaderLease } from '../../../impl/leader-lease/leader-lease.ts';
 import type { Protocol } from '../../../impl/protocol.ts';

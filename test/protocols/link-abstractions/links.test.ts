@@ -1,6 +1,6 @@
 /** What random histories do not cover: repeated texts, odd names and a large window. */
 import { expect, test } from 'vitest';
-import { arrive, copy } from '../../../harness/conformance/moves.ts';
+import { arrive, copy } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { linkAbstractions } from '../../../impl/link-abstractions/link-abstractions.ts';
 import type { Setting } from '../../../impl/link-abstractions/message.ts';

@@ -1,6 +1,6 @@
 /** A stage for three nodes and Mallory: moves as in scenarios. */
-import { played } from '../../../harness/conformance/moves.ts';
-import type { Move } from '../../../harness/conformance/scenario.ts';
+import { played } from '../../../harness/conformance/model/moves.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { DiskRecord } from '../../../impl/link-abstractions/message.ts';

@@ -1,7 +1,7 @@
 /** Options, older records, and any text as a key. */
 
 import { expect, test } from 'vitest';
-import { work } from '../../../harness/conformance/moves.ts';
+import { work } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { liveMigration } from '../../../impl/live-migration/live-migration.ts';
 import { firstPhase } from '../../../impl/live-migration/phase.ts';

@@ -1,6 +1,6 @@
 /** The clients' condition fails on broken runs. */
 import { expect, test } from 'vitest';
-import { crash } from '../../../harness/conformance/moves.ts';
+import { crash } from '../../../harness/conformance/model/moves.ts';
 import { applyAll, run } from '../../../harness/simulation/apply.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';

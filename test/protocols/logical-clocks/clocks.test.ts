@@ -6,8 +6,8 @@ import { readFileSync } from 'node:fs';
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { readTrace } from '../../../harness/conformance/trace/trace.ts';
-import { validate } from '../../../harness/conformance/trace/validate.ts';
+import { readTrace } from '../../../harness/validation/trace/trace.ts';
+import { validate } from '../../../harness/validation/trace/validate.ts';
 import {
   firstHybrid,
   type HybridTime,

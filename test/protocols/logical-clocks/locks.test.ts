@@ -1,6 +1,6 @@
 /** The guarantees and limits of the locks, and arbitrary lock names. */
 import { describe, expect, test } from 'vitest';
-import type { Condition } from '../../../harness/conformance/condition.ts';
+import type { Condition } from '../../../harness/conformance/model/condition.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { logicalClocks } from '../../../impl/logical-clocks/logical-clocks.ts';
 import type { Operation } from '../../../impl/logical-clocks/message.ts';

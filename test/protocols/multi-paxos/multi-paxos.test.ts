@@ -1,6 +1,6 @@
 /** The options of Multi-Paxos, a cluster of one, and the limit of its guarantee. */
 import { expect, test } from 'vitest';
-import { call, played, timer, work } from '../../../harness/conformance/moves.ts';
+import { call, played, timer, work } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { type MultiPaxosOptions, multiPaxos } from '../../../impl/multi-paxos/multi-paxos.ts';
 import { model } from '../../../models/multi-paxos/model.ts';

@@ -4,11 +4,11 @@
  */
 
 import { expect, test } from 'vitest';
-import type { Model } from '../../../harness/conformance/model.ts';
-import { played } from '../../../harness/conformance/moves.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
+import { played } from '../../../harness/conformance/model/moves.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import { createModuleGraph } from '../../../harness/conformance/mutants/module-graph.ts';
 import { applyPatches, loadCompiler } from '../../../harness/conformance/mutants/patch.ts';
-import type { Move } from '../../../harness/conformance/scenario.ts';
 import { judgeTransactions } from '../../../harness/consistency/transactions/judge.ts';
 import { moduleHost } from '../../../harness/files.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
@@ -52,7 +52,7 @@ const anomalies = [
   ['a client executes a transaction again when its commit is not answered', 'duplicate-elements'],
 ].slice(0, isWhole ? undefined : 1);
 
-const host = moduleHost(root, (await locateModel('newsql')).home.load);
+const host = moduleHost(root, (await locateModel('newsql')).project.load);
 const graph = createModuleGraph(host);
 
 test.each(anomalies)('%s: %s', async (name, anomaly) => {

@@ -1,7 +1,7 @@
 /** Options, limits and odd keys, on shards of one replica. */
 
 import { expect, test } from 'vitest';
-import { call, played } from '../../../harness/conformance/moves.ts';
+import { call, played } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { type NewSqlOptions, newsql } from '../../../impl/newsql/newsql.ts';
 import { append, read, scan, write } from '../../../models/lib/transactions/moves.ts';

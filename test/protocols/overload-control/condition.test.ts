@@ -1,8 +1,8 @@
 /** The clients' condition rejects wrong histories, and the next stronger condition does not hold. */
 import { expect, test } from 'vitest';
-import type { Condition, FinishedRun } from '../../../harness/conformance/condition.ts';
-import { arrive, crash, lose, timer, work } from '../../../harness/conformance/moves.ts';
-import type { Move } from '../../../harness/conformance/scenario.ts';
+import type { Condition, FinishedRun } from '../../../harness/conformance/model/condition.ts';
+import { arrive, crash, lose, timer, work } from '../../../harness/conformance/model/moves.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { NodeWorld, World } from '../../../harness/simulation/world.ts';

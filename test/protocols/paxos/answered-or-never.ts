@@ -1,6 +1,6 @@
 /** A condition that is stronger than linearizability. */
-import type { Condition } from '../../../harness/conformance/condition.ts';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
+import type { Condition } from '../../../harness/conformance/model/condition.ts';
+import { toHistory } from '../../../harness/conformance/run/operations.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import { kv } from '../../../harness/consistency/objects/kv.ts';
 

@@ -1,6 +1,6 @@
 /** Single-decree Paxos under load and lasting faults. */
 import { expect, test } from 'vitest';
-import { soakModel } from '../../../harness/conformance/soak/soak.ts';
+import { soakModel } from '../../../harness/conformance/checks/soak.ts';
 import { singleDecreePaxos } from '../../../impl/paxos/paxos.ts';
 import { manyInstances } from '../../../models/lib/many-instances.ts';
 import { model } from '../../../models/paxos/model.ts';

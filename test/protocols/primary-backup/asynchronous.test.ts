@@ -1,7 +1,7 @@
 /** The asynchronous mode is not linearizable: a failover loses an acknowledged write. */
 
 import { expect, test } from 'vitest';
-import { loseAll, timer, work } from '../../../harness/conformance/moves.ts';
+import { loseAll, timer, work } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { primaryBackup } from '../../../impl/primary-backup/primary-backup.ts';
 import type { Mode } from '../../../impl/primary-backup/setting.ts';

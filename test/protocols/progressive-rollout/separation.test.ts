@@ -3,7 +3,7 @@
  * lose it again, because hosts learn a new percentage at different times.
  */
 import { expect, test } from 'vitest';
-import { timer } from '../../../harness/conformance/moves.ts';
+import { timer } from '../../../harness/conformance/model/moves.ts';
 import { work } from '../../../harness/model-api.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';

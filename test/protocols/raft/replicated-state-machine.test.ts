@@ -5,7 +5,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
+import { toHistory } from '../../../harness/conformance/run/operations.ts';
 import type { SequentialObject } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import { type TimedEvent, type TimedRun, timedRun } from '../../../harness/simulation/timed-run.ts';

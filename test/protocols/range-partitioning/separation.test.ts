@@ -1,8 +1,8 @@
 /** The client-visible condition fails on wrong results, and the next stronger one fails on a generated history. */
 import { expect, test } from 'vitest';
-import { freeClients } from '../../../harness/conformance/clients.ts';
-import type { Condition } from '../../../harness/conformance/condition.ts';
-import { toHistory } from '../../../harness/conformance/replay/operations.ts';
+import { freeClients } from '../../../harness/conformance/model/clients.ts';
+import type { Condition } from '../../../harness/conformance/model/condition.ts';
+import { toHistory } from '../../../harness/conformance/run/operations.ts';
 import type { History, SequentialObject } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import type { World } from '../../../harness/simulation/world.ts';
@@ -76,7 +76,7 @@ test('a scan is not a snapshot', () => {
       batch: 1,
     }),
     faults: ['reordering'] as const,
-    outside: (world: World) => {
+    workload: (world: World) => {
       const puts = world.history.filter(({ process }) => process === 'alice').length;
       return freeClients(world).map((name) =>
         name === 'bob' ? scan(name) : put(name, puts, 'abc'[puts % 3]),

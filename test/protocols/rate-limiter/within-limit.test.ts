@@ -1,6 +1,6 @@
 /** The condition of a shared limit detects one token too many, and the next stronger condition does not hold. */
 import { expect, test } from 'vitest';
-import { timer } from '../../../harness/conformance/moves.ts';
+import { timer } from '../../../harness/conformance/model/moves.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Setting } from '../../../impl/rate-limiter/message.ts';

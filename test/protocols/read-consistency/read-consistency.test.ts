@@ -1,6 +1,6 @@
 /** The options, any text as keys and values, and groups of other sizes than the model's. */
 import { expect, test } from 'vitest';
-import { played, work } from '../../../harness/conformance/moves.ts';
+import { played, work } from '../../../harness/conformance/model/moves.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { readConsistency } from '../../../impl/read-consistency/read-consistency.ts';

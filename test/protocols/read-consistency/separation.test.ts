@@ -19,11 +19,11 @@ type Outside = (world: World) => readonly Event[];
 const protocol = refined(3, ['alice', 'bob']);
 
 /** Each number chooses what happens next: a call, or the arrival of a message. */
-function play(list: readonly number[], outside: Outside): World {
+function play(list: readonly number[], workload: Outside): World {
   return list.reduce(
     (world, choice) => {
       const scope = { faults: ['reordering'] as const, crashesMax: 0 };
-      const events = [...outside(world), ...enabledEvents(world, scope)];
+      const events = [...workload(world), ...enabledEvents(world, scope)];
       const event = events[choice % events.length];
       return (event && apply(world, event)) ?? world;
     },

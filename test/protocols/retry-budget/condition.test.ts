@@ -1,7 +1,7 @@
 /** The clients' condition rejects wrong histories, and the next stronger condition does not hold. */
 import { expect, test } from 'vitest';
-import type { Condition } from '../../../harness/conformance/condition.ts';
-import { timer, work } from '../../../harness/conformance/moves.ts';
+import type { Condition } from '../../../harness/conformance/model/condition.ts';
+import { timer, work } from '../../../harness/conformance/model/moves.ts';
 import { withSetup } from '../../../harness/model-api.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import { settle } from '../../../harness/simulation/settle.ts';

@@ -1,6 +1,6 @@
 /** The condition on client histories rejects wrong answers, and only those. */
 import { expect, test } from 'vitest';
-import { played, work } from '../../../harness/conformance/moves.ts';
+import { played, work } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Answer } from '../../../impl/slo-alerting/message.ts';
 import { countedWithin } from '../../../models/slo-alerting/condition.ts';

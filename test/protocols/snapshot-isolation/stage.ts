@@ -1,5 +1,5 @@
 /** A stage for scenarios of isolation: a world to make moves in (models/snapshot-isolation/moves.ts), and the trace of a run. */
-import type { Move } from '../../../harness/conformance/scenario.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { mapping } from '../../../models/snapshot-isolation/mapping.ts';
 import { model } from '../../../models/snapshot-isolation/model.ts';

@@ -1,6 +1,6 @@
 /** The byte stream condition refuses what TCP must prevent, and nothing else. */
 import { expect, test } from 'vitest';
-import type { Condition } from '../../../harness/conformance/condition.ts';
+import type { Condition } from '../../../harness/conformance/model/condition.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { RecordedOperation, World } from '../../../harness/simulation/world.ts';
 import type { Operation } from '../../../impl/tcp/user.ts';

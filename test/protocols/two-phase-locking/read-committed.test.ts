@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { replay } from '../../../harness/conformance/replay/replay.ts';
-import type { Move } from '../../../harness/conformance/scenario.ts';
+import { replay } from '../../../harness/conformance/checks/replay.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import type { LevelName } from '../../../harness/consistency/levels.ts';
 import { locateConfig } from '../../../harness/files.ts';
 import type { Isolation } from '../../../impl/two-phase-locking/store.ts';

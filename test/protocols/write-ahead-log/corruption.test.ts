@@ -1,7 +1,7 @@
 /** Flips one durable bit at a time, for every bit of every file. */
 
 import { describe, expect, test } from 'vitest';
-import type { Move } from '../../../harness/conformance/scenario.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import { type Disk, filesOf, flipBit } from '../../../harness/simulation/disk.ts';
 import { restart as recover } from '../../../impl/write-ahead-log/recovery.ts';
 import type { Store } from '../../../impl/write-ahead-log/store.ts';

@@ -2,7 +2,7 @@
  * A stage for scenarios of the write-ahead log: a world to make moves in (models/write-ahead-log/moves.ts), and the trace of
  * a run.
  */
-import type { Move } from '../../../harness/conformance/scenario.ts';
+import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Store } from '../../../impl/write-ahead-log/store.ts';
 import { mapping } from '../../../models/write-ahead-log/mapping.ts';

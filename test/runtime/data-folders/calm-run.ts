@@ -2,7 +2,7 @@
  * A deterministic run without faults that starts from given disks: messages and syncs complete in order before any timer fires,
  * and timers fire by virtual time. The same disks and the same calls therefore give the same answers on every machine.
  */
-import type { Model } from '../../../harness/conformance/model.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
 import { emptyDisk } from '../../../harness/simulation/disk.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import type { NodeId, Outcome, Protocol, Step, Time } from '../../../impl/protocol.ts';

@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import type { Model } from '../../../harness/conformance/model.ts';
+import type { Model } from '../../../harness/conformance/model/model.ts';
 import type { RecordedOperation, World } from '../../../harness/simulation/world.ts';
 import type { NodeId, Outcome } from '../../../impl/protocol.ts';
 import type { RealNode } from '../../../impl/runtime/node.ts';
@@ -28,7 +28,7 @@ const { neverCrashes, workloadToRun, protocolToRun } = await released(
 type Call = readonly [NodeId, unknown];
 
 function callsIn(model: Model, world: World): readonly Call[] {
-  const events: ReturnType<Model['replay']['outside']> = workloadToRun(model)(world);
+  const events: ReturnType<Model['replay']['workload']> = workloadToRun(model)(world);
   return events.flatMap((event) => (event.type === 'call' ? [[event.node, event.operation]] : []));
 }
 

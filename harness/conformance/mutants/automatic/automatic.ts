@@ -5,14 +5,14 @@
  */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Spec } from '../../../tla/spec.ts';
-import type { Model } from '../../model.ts';
-import type { Failure, OnProgress } from '../../result.ts';
-import { checkBySoak } from '../../soak/soak-mutant.ts';
+import type { Model } from '../../model/model.ts';
+import type { AutomaticMutant, AutomaticResult } from '../../result/mutants-result.ts';
+import type { Failure, OnProgress } from '../../result/result.ts';
 import { withImports } from '../imported-file.ts';
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from '../module-graph.ts';
-import type { AutomaticMutant, AutomaticResult } from '../mutants-result.ts';
 import { type Compiler, loadCompiler } from '../patch.ts';
 import { inShare, type Share } from '../share.ts';
+import { checkBySoak } from '../soak-mutant.ts';
 import { transpileWith } from '../transpile.ts';
 import { type Baseline, baselineOf } from './baseline.ts';
 import {

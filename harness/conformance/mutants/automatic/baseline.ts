@@ -4,15 +4,15 @@
  */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Spec } from '../../../tla/spec.ts';
+import { refineMapping } from '../../checks/refine.ts';
 import {
   bind,
   createSessionCache,
   type Session,
   type SessionCache,
 } from '../../mapping/session.ts';
-import type { Model, Settings } from '../../model.ts';
-import { refineMapping } from '../../refine/refine.ts';
-import { strict } from '../../replay/stage.ts';
+import type { Model, Settings } from '../../model/model.ts';
+import { strict } from '../../run/stage.ts';
 
 export interface Baseline {
   readonly model: Model;

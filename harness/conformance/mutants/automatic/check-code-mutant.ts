@@ -4,16 +4,16 @@
  * counts only if the unmutated code passes the same check.
  */
 import type { Event } from '../../../simulation/event.ts';
+import { refine, refineEvents, refineMapping } from '../../checks/refine.ts';
+import { replayEvents } from '../../checks/replay.ts';
 import { bind } from '../../mapping/session.ts';
-import type { Model } from '../../model.ts';
-import { refine, refineEvents, refineMapping } from '../../refine/refine.ts';
-import { failingScenario } from '../../replay/play-scenario.ts';
-import { replayEvents } from '../../replay/replay.ts';
-import { checksOf, type Run } from '../../replay/run.ts';
-import { strict } from '../../replay/stage.ts';
-import { inVariation, varies } from '../../replay/variation.ts';
-import type { Failure } from '../../result.ts';
-import { lacksClock, startClock } from '../../timed/clock-scope.ts';
+import type { Model } from '../../model/model.ts';
+import { lacksClock, startClock } from '../../model/timed/clock-scope.ts';
+import type { Failure } from '../../result/result.ts';
+import { failingScenario } from '../../run/play-scenario.ts';
+import { checksOf, type Run } from '../../run/run.ts';
+import { strict } from '../../run/stage.ts';
+import { inVariation, varies } from '../../run/variation.ts';
 import { killerOf } from '../check-mutant.ts';
 import { type Baseline, type Protocols, withProtocols } from './baseline.ts';
 import { explore } from './explore.ts';
@@ -81,8 +81,8 @@ export function createCodeMutantChecker(
   const difference = (mutated: Model, infected: ReadonlySet<number>) => {
     const session = bind(specs.refine, refineMapping(model), mutated.refine, caches.refine);
     const { newWorlds: newWorldsMax } = options;
-    const excused = Object.keys(model.refine.unrealised ?? {});
-    return explore(calls.graph, session, { infected, newWorldsMax, excused });
+    const waived = Object.keys(model.refine.waived ?? {});
+    return explore(calls.graph, session, { infected, newWorldsMax, waived });
   };
 
   const refineFailure = (mutated: Model): Failure | undefined =>

@@ -6,13 +6,13 @@
  */
 import { EvaluationError } from '../../../tla/diagnostic.ts';
 import type { Spec } from '../../../tla/spec.ts';
-import { withExpectation } from '../../expectation.ts';
+import { refine } from '../../checks/refine.ts';
 import { MappingError } from '../../mapping/dictionary.ts';
-import type { Model } from '../../model.ts';
-import { refine } from '../../refine/refine.ts';
-import type { CheckResult } from '../../result.ts';
+import type { Model } from '../../model/model.ts';
+import { withExpectation } from '../../result/expectation.ts';
+import type { AutomaticStatus } from '../../result/mutants-result.ts';
+import type { CheckResult } from '../../result/result.ts';
 import { killerOf } from '../check-mutant.ts';
-import type { AutomaticStatus } from '../mutants-result.ts';
 import { applyEdit, type Edit } from './edit.ts';
 import type { UsedDefinitions } from './used-definitions.ts';
 

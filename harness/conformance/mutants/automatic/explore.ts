@@ -32,7 +32,7 @@ export interface ExploreOptions {
   /** The limit on expanded worlds that the baseline does not reach. */
   readonly newWorldsMax: number;
   /** Actions with waived edges, which the baseline does not cover either. */
-  readonly excused: readonly string[];
+  readonly waived: readonly string[];
 }
 
 /** `session` is the mutant's, with the baseline's caches. Both must have the same initial world. */
@@ -177,7 +177,7 @@ class Explorer {
   /** The first action with an edge that the mutant does not cover: in a baseline state, or else in a new state. */
   #missing(): string | undefined {
     const graph = this.#graph;
-    const { excused } = this.#options;
+    const { waived } = this.#options;
     const known = new Set<State>();
     for (let at = 0; at < this.#seen.length; at++) {
       if (this.#seen[at] !== 1 || graph.steps[at] === undefined) continue;
@@ -185,7 +185,7 @@ class Explorer {
       if (known.has(state)) continue;
       known.add(state);
       const lost = graph.edges.from(state).find((edge) => !this.#covered.has(edge));
-      if (lost !== undefined && !excused.includes(graph.edges.actionOf(lost)))
+      if (lost !== undefined && !waived.includes(graph.edges.actionOf(lost)))
         return graph.edges.actionOf(lost);
     }
     const fresh = [...this.#newStates].filter((state) => graph.edges.from(state).length === 0);
@@ -193,7 +193,7 @@ class Explorer {
       this.#session.spec,
       fresh.filter((state) => !known.has(state)),
     );
-    return missing.find(({ action }) => !excused.includes(action))?.action;
+    return missing.find(({ action }) => !waived.includes(action))?.action;
   }
 
   #mutated(world: World): World {

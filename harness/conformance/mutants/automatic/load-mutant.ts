@@ -1,8 +1,10 @@
 /** Loads a copy of the model with one edit of the code, or with none, and counts the loop iterations of its programs. */
+
 import type { Protocol } from '../../../../impl/protocol.ts';
-import type { Model } from '../../model.ts';
+import { defineModel } from '../../model/define-model.ts';
+import type { Model } from '../../model/model.ts';
+import type { AutomaticMutant } from '../../result/mutants-result.ts';
 import type { ModuleGraph, ModuleHost } from '../module-graph.ts';
-import type { AutomaticMutant } from '../mutants-result.ts';
 import { PatchError } from '../patch.ts';
 import type { Protocols } from './baseline.ts';
 import { applyEdit, type NamedEdit } from './edit.ts';
@@ -43,7 +45,7 @@ export async function loadProtocols(
   meter: StepMeter,
 ): Promise<Loaded> {
   const exports = await graph.load(options.modelFile, patched, { step: meter.step });
-  const model = exports.model as Model;
+  const model = defineModel(exports.model as Model);
   const { refine, replay, soak } = model;
   const protocol = (of: Protocol): Protocol => metered(of, meter);
   const inSoak = soak && ((setting: unknown) => protocol(soak.cluster(setting)));

@@ -3,12 +3,14 @@
  * from the coverage that it had with the unmutated code, so the histories are independent of each other. Those in which
  * the mutant answers every call alike are skipped, and so are the scenarios, which the caller has played.
  */
-import type { Model } from '../../model.ts';
+
+import { type ReplayOptions, replay } from '../../checks/replay.ts';
+import type { Model } from '../../model/model.ts';
 import { type BeforeHistory, Coverage } from '../../replay/coverage.ts';
 import { countOffers, neverAccepted, type Offers, untakenActions } from '../../replay/evidence.ts';
-import { defaultSeed, type ReplayOptions, replay, thoroughFactor } from '../../replay/replay.ts';
-import type { Played } from '../../replay/stage.ts';
-import type { Failure, ReplayResult } from '../../result.ts';
+import type { Played } from '../../replay/play.ts';
+import type { Failure, ReplayResult } from '../../result/result.ts';
+import { defaultSeed, thoroughFactor } from '../../run/rounds.ts';
 import type { Baseline, Protocols } from './baseline.ts';
 import { createTranscript, type MatchOptions, type Transcript } from './transcript.ts';
 

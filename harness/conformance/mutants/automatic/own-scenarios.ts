@@ -4,9 +4,9 @@
  */
 import type { Spec } from '../../../tla/spec.ts';
 import { createSessionCache } from '../../mapping/session.ts';
-import type { Model } from '../../model.ts';
-import { failingScenario } from '../../replay/play-scenario.ts';
-import { stageOf } from '../../replay/stage.ts';
+import type { Model } from '../../model/model.ts';
+import { failingScenario } from '../../run/play-scenario.ts';
+import { stageOf } from '../../run/stage.ts';
 import type { Status } from './load-mutant.ts';
 import { type StepMeter, stepsMargin } from './step-limit.ts';
 

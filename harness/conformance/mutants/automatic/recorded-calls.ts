@@ -7,10 +7,10 @@ import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Event } from '../../../simulation/event.ts';
 import { keyOf, worldKey } from '../../../simulation/key.ts';
 import { createWorld } from '../../../simulation/start.ts';
-import type { Scope } from '../../model.ts';
-import { scenarioRuns } from '../../replay/play-scenario.ts';
-import { histories } from '../../replay/replay.ts';
-import { checksOf } from '../../replay/run.ts';
+import type { Scope } from '../../model/model.ts';
+import { histories } from '../../replay/histories.ts';
+import { scenarioRuns } from '../../run/play-scenario.ts';
+import { checksOf } from '../../run/run.ts';
 import type { Baseline, Protocols } from './baseline.ts';
 import { type BaselineGraph, recordGraph } from './baseline-graph.ts';
 import { compareResult, createHandlerCalls, type HandlerCall } from './handler-calls.ts';
@@ -40,7 +40,7 @@ export function recordCalls(
       eventsOf[calls.numberOf(before, event)] ??= events;
       if (index >= chosen) continue;
       // Also record offered events that the program refuses, because a mutant may accept them.
-      for (const offered of model.replay.outside(before)) {
+      for (const offered of model.replay.workload(before)) {
         if (!('node' in offered) || before.nodes.get(offered.node)?.up !== true) continue;
         eventsOf[calls.numberOf(before, offered)] ??= [...events.slice(0, index), offered];
       }

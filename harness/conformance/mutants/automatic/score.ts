@@ -1,5 +1,5 @@
 /** The mutation score. Mutants that do not compile and equivalent ones are excluded. */
-import type { AutomaticMutant } from '../mutants-result.ts';
+import type { AutomaticMutant } from '../../result/mutants-result.ts';
 
 /** How many mutants were detected, of those that compile and are not equivalent. */
 export function scoreOf(mutants: readonly AutomaticMutant[]): {

@@ -1,9 +1,9 @@
 /** Decides whether the unmutated code's failure on a mutant's events is a finding about the protocol. */
 import type { Spec } from '../../../tla/spec.ts';
-import type { Model } from '../../model.ts';
-import { replayEvents } from '../../replay/replay.ts';
-import { inVariation, variationOf } from '../../replay/variation.ts';
-import type { Failure } from '../../result.ts';
+import { replayEvents } from '../../checks/replay.ts';
+import type { Model } from '../../model/model.ts';
+import type { Failure } from '../../result/result.ts';
+import { inVariation, variationOf } from '../../run/variation.ts';
 
 /**
  * A mutant that makes no progress may retry hundreds of times while its run settles. The constants of the specification,

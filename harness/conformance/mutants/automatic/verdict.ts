@@ -1,7 +1,8 @@
 /** The verdict of a run of automatic mutants, and of one that was divided into shares. */
-import { verdictOfFailure } from '../../explain/failure.ts';
-import type { Failure, Verdict } from '../../result.ts';
-import type { AutomaticResult } from '../mutants-result.ts';
+
+import type { AutomaticResult } from '../../result/mutants-result.ts';
+import type { Failure, Verdict } from '../../result/result.ts';
+import { verdictOfFailure } from '../../result/result.ts';
 import { interleaved } from '../share.ts';
 import { scoreOf } from './score.ts';
 

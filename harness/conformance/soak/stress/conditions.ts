@@ -3,16 +3,16 @@
  * safety: the effect of a condition ends soon after the condition.
  */
 import type { NodeId, Protocol } from '../../../../impl/protocol.ts';
+import type { StressRun } from '../../model/stress-scope.ts';
+import { createRandom, type Random, seedOf } from '../../run/random.ts';
 import { frequentMessages, rounded } from '../explain.ts';
 import { isFair, stuck } from '../measures.ts';
 import type { Phase } from '../meter.ts';
 import { limitOf } from '../plan.ts';
-import { createRandom, type Random, seedOf } from '../random.ts';
 import { RunStopped, type Session } from '../session.ts';
 import { lateTicksMax, TransientFaultInjector } from '../transient-faults.ts';
 import { withOtherOptions } from './options.ts';
 import { builderOf } from './stress-plan.ts';
-import type { StressRun } from './stress-scope.ts';
 
 /** An hour at the runtime's default tick. */
 const clockErrorTicks = 360_000;

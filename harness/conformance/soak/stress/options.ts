@@ -1,6 +1,6 @@
 /** Derives further options from those of a cluster: the defaults, and other values for the changeable ones. */
 import type { Protocol } from '../../../../impl/protocol.ts';
-import { changedOptions } from '../../replay/other-options.ts';
+import { changedOptions } from '../../run/other-options.ts';
 
 export type Options = Readonly<Record<string, unknown>>;
 

@@ -1,9 +1,9 @@
 /** Decides which stress conditions apply to a model, and turns the plan of an ordinary run into that of a stress run. */
-import { inheritSetup } from '../../setup.ts';
+import { inheritSetup } from '../../model/setup.ts';
+import { type StressCondition, type StressRun, stressRuns } from '../../model/stress-scope.ts';
 import { defaultRuns, type Plan, planOf, resolved, type SoakedModel } from '../plan.ts';
 import { withOddNames } from './odd-names.ts';
 import { type Builder, defaultOptions, isRecord } from './options.ts';
-import { type StressCondition, type StressRun, stressRuns } from './stress-scope.ts';
 
 const needsBuild: readonly StressCondition[] = ['odd names', 'default options', 'other options'];
 

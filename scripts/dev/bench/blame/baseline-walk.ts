@@ -1,4 +1,6 @@
 /** Checks the unmutated code against many broken specifications, exploring its states only once. */
+
+import { refine, refineMapping } from '../../../../harness/conformance/checks/refine.ts';
 import {
   type ReportOptions,
   reportUncovered,
@@ -6,10 +8,9 @@ import {
 import { bindWhole, type Session } from '../../../../harness/conformance/mapping/session.ts';
 import { createEdgeCoverage } from '../../../../harness/conformance/refine/edges.ts';
 import { type Forward, walkForward } from '../../../../harness/conformance/refine/forward.ts';
-import { refine, refineMapping } from '../../../../harness/conformance/refine/refine.ts';
 import { symmetryOf } from '../../../../harness/conformance/refine/symmetry.ts';
-import type { Failure } from '../../../../harness/conformance/result.ts';
-import { loadFor } from '../../../../harness/home.ts';
+import type { Failure } from '../../../../harness/conformance/result/result.ts';
+import { loadFor } from '../../../../harness/project-paths.ts';
 import type { Applied } from '../../../../harness/simulation/apply.ts';
 import type { World } from '../../../../harness/simulation/world.ts';
 import type { Spec, State } from '../../../../harness/tla/spec.ts';
@@ -30,9 +31,13 @@ export interface Honest {
   readonly walk: Forward['walk'];
 }
 
-export async function walkHonest({ home, mapping, refine: scope }: LocatedModel): Promise<Honest> {
+export async function walkHonest({
+  project,
+  mapping,
+  refine: scope,
+}: LocatedModel): Promise<Honest> {
   const remembering = { ...scope, options: { ...scope.options, remembers: true } };
-  const session = bindWhole(await loadFor(home, scope.config), mapping, remembering);
+  const session = bindWhole(await loadFor(project, scope.config), mapping, remembering);
   const steps = new Map<string, Applied>();
   const first = new Map<State, World>();
   const symmetry = symmetryOf(session, scope);
@@ -68,23 +73,23 @@ export function refineAgain(
   model: LocatedModel,
   spec: Spec,
   { worlds, steps, walk }: Honest,
-  story: ReportOptions,
+  report: ReportOptions,
 ): Failure | undefined {
   const session = bindWhole(spec, refineMapping(model), model.refine);
   const book = createEdgeCoverage(session.states);
   for (const step of steps) {
     const answer = session.explains(step);
     if (answer.kind === 'forbidden')
-      return refine(model, spec, { ...story, failFast: true }).failure;
+      return refine(model, spec, { ...report, failFast: true }).failure;
     if (answer.kind === 'stutter') continue;
     for (const [index, { name }] of answer.actions.entries())
       book.cover(answer.path[index] as State, name, answer.path[index + 1] as State);
   }
   const reached = new Map([...worlds].map(([world, id]) => [session.stateOf(world), id]));
-  const excuses = model.refine.unrealised ?? {};
+  const waivers = model.refine.waived ?? {};
   const { missing } = book.compare(spec, reached.keys(), symmetryOf(session, model.refine)?.twins);
   const [nearest] = missing
-    .filter(({ action }) => excuses[action] === undefined)
+    .filter(({ action }) => waivers[action] === undefined)
     .sort((a, b) => (reached.get(a.source) as number) - (reached.get(b.source) as number));
   if (nearest === undefined) return undefined;
   const events = walk.eventsTo(reached.get(nearest.source) as number);
@@ -92,6 +97,6 @@ export function refineAgain(
     session,
     nearest,
     { events, instead: '', count: missing.length, model },
-    story,
+    report,
   );
 }

@@ -4,7 +4,7 @@
  * Mutants that replay and refine do not detect, or that cannot be planted, are not counted.
  */
 import { Command, Option } from 'commander';
-import type { BlamedParty } from '../../../../harness/conformance/explain/blame.ts';
+import type { BlamedParty } from '../../../../harness/conformance/result/blame.ts';
 import { natural, positive } from '../../../command/option-values.ts';
 import { print, table } from '../../../command/output.ts';
 import { locateModel } from '../../../models/located-model.ts';

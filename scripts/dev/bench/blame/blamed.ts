@@ -2,17 +2,17 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { BlamedParty } from '../../../../harness/conformance/explain/blame.ts';
+import { refine } from '../../../../harness/conformance/checks/refine.ts';
+import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { MappingError } from '../../../../harness/conformance/mapping/dictionary.ts';
-import type { Model } from '../../../../harness/conformance/model.ts';
+import type { Model } from '../../../../harness/conformance/model/model.ts';
+import type { Mutant } from '../../../../harness/conformance/model/mutant.ts';
 import { createModuleGraph } from '../../../../harness/conformance/mutants/module-graph.ts';
-import type { Mutant } from '../../../../harness/conformance/mutants/mutant.ts';
 import { applyPatches, loadCompiler } from '../../../../harness/conformance/mutants/patch.ts';
-import { refine } from '../../../../harness/conformance/refine/refine.ts';
-import { replay } from '../../../../harness/conformance/replay/replay.ts';
-import type { Failure } from '../../../../harness/conformance/result.ts';
+import type { BlamedParty } from '../../../../harness/conformance/result/blame.ts';
+import type { Failure } from '../../../../harness/conformance/result/result.ts';
 import { moduleHost } from '../../../../harness/files.ts';
-import { loadFor, reportOptionsOf } from '../../../../harness/home.ts';
+import { loadFor, reportOptionsOf } from '../../../../harness/project-paths.ts';
 import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
 import type { LocatedModel } from '../../../models/located-model.ts';
 import { type Honest, refineAgain, walkHonest } from './baseline-walk.ts';
@@ -52,20 +52,20 @@ export async function blamedForSpecBug(
   try {
     const broken = plantInSpec(model, config, folder);
     if (typeof broken === 'string') return { unfit: broken };
-    const story = reportOptionsOf(broken.home);
-    const spec = await loadFor(broken.home, model.replay.config);
-    const told = reportOf('replay', replay(model, spec, { ...story, only: 0 }).failure);
+    const report = reportOptionsOf(broken.project);
+    const spec = await loadFor(broken.project, model.replay.config);
+    const told = reportOf('replay', replay(model, spec, { ...report, only: 0 }).failure);
     const refined: Report[] = [];
     for (const scope of [model.refine, ...(model.refineAlso ?? [])]) {
       if (refined.length > 0 || scope.config.endsWith('Large.cfg')) continue;
       const inScope = { ...model, refine: scope };
       const honest = walks.get(scope.config) ?? (await walkHonest(inScope));
       walks.set(scope.config, honest);
-      const refineSpec = await loadFor(broken.home, scope.config);
-      refined.push(...reportOf('refine', refineAgain(inScope, refineSpec, honest, story)));
+      const refineSpec = await loadFor(broken.project, scope.config);
+      refined.push(...reportOf('refine', refineAgain(inScope, refineSpec, honest, report)));
     }
     if (told.length + refined.length > 0) return { reports: [...told, ...refined] };
-    const random = replay({ ...model, scenarios: [] }, spec, { ...story, histories });
+    const random = replay({ ...model, scenarios: [] }, spec, { ...report, histories });
     return { reports: reportOf('replay', random.failure) };
   } catch (error) {
     // For example, a name is missing, or a definition is no longer an action.
@@ -81,21 +81,21 @@ export async function blamedForCodeBug(
   model: LocatedModel,
   { code = [], shownBy }: Mutant,
 ): Promise<Blamed> {
-  const { home } = model;
-  const host = moduleHost(home.root ?? '.', home.load);
+  const { project } = model;
+  const host = moduleHost(project.root ?? '.', project.load);
   const patched = applyPatches(code, (file) => host.read(file), await loadCompiler());
-  const planted = await createModuleGraph(host).load(home.model as string, patched);
+  const planted = await createModuleGraph(host).load(project.model as string, patched);
   const broken = planted.model as Model;
-  const story = reportOptionsOf(home);
-  const spec = await loadFor(home, model.replay.config);
+  const report = reportOptionsOf(project);
+  const spec = await loadFor(project, model.replay.config);
   // Keep all scenarios, because they also serve as evidence for the blame.
   const scenarios = [...(broken.scenarios ?? [])].sort(
     (a, b) => Number(b.name === shownBy) - Number(a.name === shownBy),
   );
-  const told = replay({ ...broken, scenarios }, spec, { ...story, only: 0 });
-  const replayed = told.failure || shownBy === 'refine' ? told : replay(broken, spec, story);
+  const told = replay({ ...broken, scenarios }, spec, { ...report, only: 0 });
+  const replayed = told.failure || shownBy === 'refine' ? told : replay(broken, spec, report);
   if (replayed.failure !== undefined) return { reports: reportOf('replay', replayed.failure) };
-  const refineSpec = await loadFor(home, model.refine.config);
-  const refined = refine(broken, refineSpec, { ...story, failFast: true });
+  const refineSpec = await loadFor(project, model.refine.config);
+  const refined = refine(broken, refineSpec, { ...report, failFast: true });
   return { reports: reportOf('refine', refined.failure) };
 }

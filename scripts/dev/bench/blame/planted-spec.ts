@@ -19,7 +19,7 @@ export function plantInSpec(
 ): LocatedModel | string {
   const bug = bugIn(model, broken);
   if (bug.size === 0) return 'no definition is replaced';
-  cpSync(model.home.specs, folder, { recursive: true });
+  cpSync(model.project.specs, folder, { recursive: true });
   const source = readSpecText(rootOf(folder, broken));
   const has = new Set<string>();
   for (const file of configsIn(folder)) {
@@ -42,14 +42,14 @@ export function plantInSpec(
   }
   if (!has.has(model.replay.config) || !has.has(model.refine.config))
     return 'the specification that the code is compared with has no such definition';
-  return { ...model, home: { ...model.home, specs: folder } };
+  return { ...model, project: { ...model.project, specs: folder } };
 }
 
 /** The bug: the definitions that only the broken configuration replaces. */
-function bugIn({ home, configs }: LocatedModel, broken: string): ReadonlyMap<string, string> {
+function bugIn({ project, configs }: LocatedModel, broken: string): ReadonlyMap<string, string> {
   const overrides = (file: string) =>
     [
-      ...readSpecText(locateConfig(`${home.specs}/${file}`))
+      ...readSpecText(locateConfig(`${project.specs}/${file}`))
         .replace(/\\\*.*/g, '')
         .matchAll(/^\s*(\w+)\s*<-\s*(\w+)\s*$/gm),
     ].map(([, name = '', target = '']) => [name, target] as const);

@@ -2,7 +2,7 @@
  * The design flaws that the benchmark of the fuzzer plants. Each harms a client, and none shows in a short run. Two are
  * published bugs of Viewstamped Replication; the others are model-labelled.
  */
-import { type CodePatch, patch } from '../../../../harness/conformance/mutants/mutant.ts';
+import { type CodePatch, patch } from '../../../../harness/conformance/model/mutant.ts';
 
 export interface Flaw {
   readonly name: string;

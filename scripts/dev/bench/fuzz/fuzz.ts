@@ -5,12 +5,12 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { Fuzzer } from '../../../../harness/conformance/fuzz/fuzzer.ts';
-import type { Model, SettingScope } from '../../../../harness/conformance/model.ts';
+import type { Model, SettingScope } from '../../../../harness/conformance/model/model.ts';
+import { noConfig, noMapping } from '../../../../harness/conformance/model/no-specification.ts';
 import { createModuleGraph } from '../../../../harness/conformance/mutants/module-graph.ts';
 import { applyPatches, loadCompiler } from '../../../../harness/conformance/mutants/patch.ts';
-import { noConfig, noMapping } from '../../../../harness/conformance/no-specification.ts';
 import { moduleHost } from '../../../../harness/files.ts';
-import { loadFor } from '../../../../harness/home.ts';
+import { loadFor } from '../../../../harness/project-paths.ts';
 import { count, duration, fraction, print } from '../../../command/output.ts';
 import { loadModel, loadShared } from '../../../models/load-model.ts';
 import { protocolNames, root } from '../../../repository.ts';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { analyzeAvailability } from '../../../../harness/conformance/analysis/availability.ts';
 import { analyzeLeaks } from '../../../../harness/conformance/analysis/leaks.ts';
 import { analyzeScaling } from '../../../../harness/conformance/analysis/scaling.ts';
+import type { SoakScope } from '../../../../harness/conformance/model/soak-scope.ts';
 import { planOf } from '../../../../harness/conformance/soak/plan.ts';
-import type { SoakScope } from '../../../../harness/conformance/soak/soak-scope.ts';
 import type { Envelope, Protocol } from '../../../../impl/protocol.ts';
 import { type Bug, bounds, register, registerModel } from '../soak/register.ts';
 

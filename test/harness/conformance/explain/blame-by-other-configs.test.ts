@@ -1,7 +1,7 @@
 /** Replay and refine use one configuration. If it gives no evidence, the other configurations decide the blame. */
 import { expect, it } from 'vitest';
-import { refine } from '../../../../harness/conformance/refine/refine.ts';
-import type { CheckResult } from '../../../../harness/conformance/result.ts';
+import { refine } from '../../../../harness/conformance/checks/refine.ts';
+import type { CheckResult } from '../../../../harness/conformance/result/result.ts';
 import { cases } from '../../../effort.ts';
 import { tally } from '../tally.ts';
 import { clients, type Parts, tallyModel } from '../tally-model.ts';

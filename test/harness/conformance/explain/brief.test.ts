@@ -1,12 +1,12 @@
 /** The brief report: what it says first, that it fits a screen, and the limits of the work behind it. */
 import { describe, expect, it } from 'vitest';
-import { sameData } from '../../../../harness/conformance/compared.ts';
-import { Investigation } from '../../../../harness/conformance/explain/investigation.ts';
-import type { Model } from '../../../../harness/conformance/model.ts';
-import { replay, replayEvents } from '../../../../harness/conformance/replay/replay.ts';
+import { replay, replayEvents } from '../../../../harness/conformance/checks/replay.ts';
+import { sameData } from '../../../../harness/conformance/model/compared.ts';
+import type { Model } from '../../../../harness/conformance/model/model.ts';
+import { stepProperty } from '../../../../harness/conformance/model/step-property.ts';
 import { briefReport } from '../../../../harness/conformance/report/brief.ts';
-import type { Failure } from '../../../../harness/conformance/result.ts';
-import { stepProperty } from '../../../../harness/conformance/step-property.ts';
+import type { Failure } from '../../../../harness/conformance/result/result.ts';
+import { Investigation } from '../../../../harness/conformance/shrink/investigation.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
 import { type Planted, type Server, server, tally } from '../tally.ts';
 import { clients, tallyMapping, tallyModel } from '../tally-model.ts';

@@ -1,7 +1,7 @@
 /** A forbidden step gets its report even if the configuration allows more steps than can be listed. */
 import { expect, test } from 'vitest';
-import { defineMapping } from '../../../../harness/conformance/mapping/mapping.ts';
-import { replay } from '../../../../harness/conformance/replay/replay.ts';
+import { replay } from '../../../../harness/conformance/checks/replay.ts';
+import { defineMapping } from '../../../../harness/conformance/model/mapping.ts';
 import { loadSpec } from '../../../../harness/tla/engine.ts';
 import { memoryResolver } from '../../../../harness/tla/resolver.ts';
 import { input, modelOf, retransmitter, type Sender } from '../timed/fixtures.ts';

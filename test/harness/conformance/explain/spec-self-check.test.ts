@@ -1,8 +1,8 @@
 /** Checks of a specification's small configurations, as evidence for blame. */
 import { expect, it } from 'vitest';
 import { findSpecProblem } from '../../../../harness/conformance/explain/spec-self-check.ts';
-import type { ModelConfig } from '../../../../harness/conformance/model.ts';
-import type { CheckResult } from '../../../../harness/conformance/result.ts';
+import type { ModelConfig } from '../../../../harness/conformance/model/model.ts';
+import type { CheckResult } from '../../../../harness/conformance/result/result.ts';
 
 const configs: readonly ModelConfig[] = [
   { file: 'MCLock.cfg', expect: { verdict: 'ok', distinct: 30, generated: 50, depth: 6 } },

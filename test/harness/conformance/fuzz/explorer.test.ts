@@ -5,9 +5,9 @@ import { Explorer } from '../../../../harness/conformance/fuzz/explorer.ts';
 import { preemptions } from '../../../../harness/conformance/fuzz/preemptions.ts';
 import { restore, stored } from '../../../../harness/conformance/fuzz/stored-corpus.ts';
 import { eventsOf } from '../../../../harness/conformance/fuzz/trail.ts';
-import type { Model } from '../../../../harness/conformance/model.ts';
-import { createRandom } from '../../../../harness/conformance/soak/random.ts';
-import { isWithinClockBounds } from '../../../../harness/conformance/timed/clock-scope.ts';
+import type { Model } from '../../../../harness/conformance/model/model.ts';
+import { isWithinClockBounds } from '../../../../harness/conformance/model/timed/clock-scope.ts';
+import { createRandom } from '../../../../harness/conformance/run/random.ts';
 import { run } from '../../../../harness/simulation/apply.ts';
 import { crashPointsOf, enabledEvents } from '../../../../harness/simulation/enabled.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
@@ -66,7 +66,7 @@ test.each<[string, Model, readonly string[]]>([
   }
   for (const steps of [...runs.map((each) => each.steps), ...preemptedRuns(model, 10)]) {
     for (const { event, before } of steps) {
-      const calls = scope.outside(before);
+      const calls = scope.workload(before);
       const cut = calls.flatMap((call) => crashPointsOf(before, call, scope));
       const offered = [...enabledEvents(before, scope), ...calls, ...cut];
       if (!offered.some((each) => sameData(each, event))) expect.unreachable(JSON.stringify(event));

@@ -1,15 +1,16 @@
 /** A step counts only if it is a step of Next, or stutters: in every command that compares code with a specification. */
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect, it } from 'vitest';
-import { drive } from '../../../../harness/conformance/drive/drive.ts';
+import { drive } from '../../../../harness/conformance/checks/drive.ts';
+import { refine } from '../../../../harness/conformance/checks/refine.ts';
+import { checkRecorded, replay } from '../../../../harness/conformance/checks/replay.ts';
 import { specGraph } from '../../../../harness/conformance/drive/spec-graph.ts';
 import { bind } from '../../../../harness/conformance/mapping/session.ts';
-import { refine } from '../../../../harness/conformance/refine/refine.ts';
-import { checkRecorded, histories, replay } from '../../../../harness/conformance/replay/replay.ts';
-import { readTrace } from '../../../../harness/conformance/trace/trace.ts';
-import { validate } from '../../../../harness/conformance/trace/validate.ts';
+import { histories } from '../../../../harness/conformance/replay/histories.ts';
 import { check } from '../../../../harness/tla/check.ts';
 import type { State } from '../../../../harness/tla/spec.ts';
+import { readTrace } from '../../../../harness/validation/trace/trace.ts';
+import { validate } from '../../../../harness/validation/trace/validate.ts';
 import { cases } from '../../../effort.ts';
 import { tallyMapping, tallyModel } from '../tally-model.ts';
 import { type SpecOptions, tallySpec, tallyText } from '../tally-spec.ts';

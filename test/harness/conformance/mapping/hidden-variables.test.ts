@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { inferred } from '../../../../harness/conformance/mapping/mapping.ts';
+import { refine } from '../../../../harness/conformance/checks/refine.ts';
+import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { bind } from '../../../../harness/conformance/mapping/session.ts';
-import { refine } from '../../../../harness/conformance/refine/refine.ts';
-import { replay } from '../../../../harness/conformance/replay/replay.ts';
+import { inferred } from '../../../../harness/conformance/model/mapping.ts';
 import { grammarFiles } from '../../../../harness/files.ts';
 import { applyDetailed } from '../../../../harness/simulation/apply.ts';
 import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { MappingError } from '../../../../harness/conformance/mapping/dictionary.ts';
+import { bind, type Session } from '../../../../harness/conformance/mapping/session.ts';
 import {
-  defineVocabulary,
+  defineSignature,
   type Mapping,
   type SpecAction,
-} from '../../../../harness/conformance/mapping/mapping.ts';
-import { bind, type Session } from '../../../../harness/conformance/mapping/session.ts';
+} from '../../../../harness/conformance/model/mapping.ts';
 import { type Applied, applyDetailed } from '../../../../harness/simulation/apply.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
 import { tallyMapping, tallyModel } from '../tally-model.ts';
@@ -181,7 +181,7 @@ describe('binding', () => {
   });
 
   it('does not compile if a mapping departs from its signature', () => {
-    const tally = defineVocabulary({ module: 'T', variables: ['x', 'y'], actions: { Do: ['n'] } });
+    const tally = defineSignature({ module: 'T', variables: ['x', 'y'], actions: { Do: ['n'] } });
     const all = () => ({ x: 1, y: 2 });
     const mapped = tally.mapping({ abstraction: all, actions: { call: () => [['Do', 1]] } });
     expect(mapped).toMatchObject({ module: 'T', at: expect.stringContaining('session.test.ts') });

@@ -2,16 +2,16 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import type { Model } from '../../../../harness/conformance/model.ts';
-import {
-  createModuleGraph,
-  type ModuleHost,
-} from '../../../../harness/conformance/mutants/module-graph.ts';
+import type { Model } from '../../../../harness/conformance/model/model.ts';
 import {
   type CodePatch,
   type Mutant,
   patch,
-} from '../../../../harness/conformance/mutants/mutant.ts';
+} from '../../../../harness/conformance/model/mutant.ts';
+import {
+  createModuleGraph,
+  type ModuleHost,
+} from '../../../../harness/conformance/mutants/module-graph.ts';
 import { type MutateOptions, mutate } from '../../../../harness/conformance/mutants/mutate.ts';
 import { applyPatches, loadCompiler } from '../../../../harness/conformance/mutants/patch.ts';
 import { model as alwaysFailing } from '../tally-always-failing.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { patch } from '../../../../harness/conformance/mutants/mutant.ts';
+import { patch } from '../../../../harness/conformance/model/mutant.ts';
 import {
   applyPatch,
   applyPatches,

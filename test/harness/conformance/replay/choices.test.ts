@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Scope } from '../../../../harness/conformance/model.ts';
+import type { Scope } from '../../../../harness/conformance/model/model.ts';
 import { chosenEvents, chosenSteps } from '../../../../harness/conformance/replay/choices.ts';
 import { Coverage } from '../../../../harness/conformance/replay/coverage.ts';
 import { choiceLimit, type Plan, plans } from '../../../../harness/conformance/replay/plan.ts';
-import { mayHappen } from '../../../../harness/conformance/replay/run.ts';
+import { mayHappen } from '../../../../harness/conformance/run/run.ts';
 import { applyAll, applyDetailed } from '../../../../harness/simulation/apply.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
 import type { Fault } from '../../../../harness/simulation/fault.ts';

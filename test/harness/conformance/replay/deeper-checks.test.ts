@@ -1,22 +1,22 @@
 /** Node properties, further mappings, settings and the generic checks: each passes on the tally, and fails on a bug. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { defineSettings } from '../../../../harness/conformance/define-model.ts';
-import { defineMapping } from '../../../../harness/conformance/mapping/mapping.ts';
-import type { Model } from '../../../../harness/conformance/model.ts';
+import { refine } from '../../../../harness/conformance/checks/refine.ts';
+import { replay, replayEvents } from '../../../../harness/conformance/checks/replay.ts';
+import { defineSettings } from '../../../../harness/conformance/model/define-model.ts';
+import { defineMapping } from '../../../../harness/conformance/model/mapping.ts';
+import type { Model } from '../../../../harness/conformance/model/model.ts';
+import { nodeInvariant } from '../../../../harness/conformance/model/node-invariant.ts';
+import { nodeNames } from '../../../../harness/conformance/model/node-names.ts';
+import { minoritiesOf, similarNames } from '../../../../harness/conformance/model/settings.ts';
+import { stepProperty } from '../../../../harness/conformance/model/step-property.ts';
 import { baselineOf } from '../../../../harness/conformance/mutants/automatic/baseline.ts';
 import { createCodeMutantChecker } from '../../../../harness/conformance/mutants/automatic/check-code-mutant.ts';
 import { recordCalls } from '../../../../harness/conformance/mutants/automatic/recorded-calls.ts';
 import { createMutantChecker } from '../../../../harness/conformance/mutants/check-mutant.ts';
-import { nodeInvariant } from '../../../../harness/conformance/node-invariant.ts';
-import { nodeNames } from '../../../../harness/conformance/node-names.ts';
-import { refine } from '../../../../harness/conformance/refine/refine.ts';
 import { depthLines } from '../../../../harness/conformance/replay/depth.ts';
-import { replay, replayEvents } from '../../../../harness/conformance/replay/replay.ts';
-import { variationProblem } from '../../../../harness/conformance/replay/stored-variation.ts';
-import { inVariation } from '../../../../harness/conformance/replay/variation.ts';
-import { minoritiesOf, similarNames } from '../../../../harness/conformance/settings.ts';
-import { stepProperty } from '../../../../harness/conformance/step-property.ts';
+import { variationProblem } from '../../../../harness/conformance/run/stored-variation.ts';
+import { inVariation } from '../../../../harness/conformance/run/variation.ts';
 import { callsOf } from '../../../../harness/simulation/history.ts';
 import type { World } from '../../../../harness/simulation/world.ts';
 import { loadSpec } from '../../../../harness/tla/engine.ts';
@@ -60,7 +60,7 @@ function modelWith(
   protocol: Protocol = tally(clients),
 ): Model {
   const model = tallyModel({ protocol });
-  const evidence = { operations: 0, bitten: {} };
+  const evidence = { operations: 0, effectiveFaults: {} };
   return { ...model, evidence, replay: { ...model.replay, histories: 12, ...scope }, ...fields };
 }
 
@@ -351,7 +351,7 @@ describe('fair actions at rest', () => {
 
   it('include those of the workload only after it has ended', () => {
     const fair = fairSpec('Finish(c) \\/ Call(c)');
-    const once = { outside: tallyModel().refine.outside };
+    const once = { workload: tallyModel().refine.workload };
     const { verdict, depth } = replay(modelWith({ fairness: {} }), fair);
     expect([verdict, depth?.atRest]).toEqual(['ok', 12]);
     expect(replay(modelWith({ fairness: {} }, once), fair, brief).failure?.name).toBe('fair Call');

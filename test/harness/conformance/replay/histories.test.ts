@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { bind } from '../../../../harness/conformance/mapping/session.ts';
-import { histories } from '../../../../harness/conformance/replay/replay.ts';
+import { histories } from '../../../../harness/conformance/replay/histories.ts';
 import { type Planted, tally } from '../tally.ts';
 import { clients, tallyModel } from '../tally-model.ts';
 import { tallySpec } from '../tally-spec.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Model } from '../../../../harness/conformance/model.ts';
-import { replayEvents } from '../../../../harness/conformance/replay/replay.ts';
+import { replayEvents } from '../../../../harness/conformance/checks/replay.ts';
+import type { Model } from '../../../../harness/conformance/model/model.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
 import { tallyModel } from '../tally-model.ts';
 import { tallySpec } from '../tally-spec.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { replay } from '../../../../harness/conformance/replay/replay.ts';
+import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { isWhole } from '../../../effort.ts';
 import { tally } from '../tally.ts';
 import { clients, tallyModel } from '../tally-model.ts';

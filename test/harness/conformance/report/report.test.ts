@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import type { Log } from 'sarif';
 import { describe, expect, it } from 'vitest';
-import { replay, sceneOfEvents } from '../../../../harness/conformance/replay/replay.ts';
+import { replay, sceneOfEvents } from '../../../../harness/conformance/checks/replay.ts';
+import { soakModel } from '../../../../harness/conformance/checks/soak.ts';
 import { junit } from '../../../../harness/conformance/report/junit.ts';
 import { mermaid } from '../../../../harness/conformance/report/mermaid.ts';
 import { reportPage } from '../../../../harness/conformance/report/page.ts';
 import { sarif } from '../../../../harness/conformance/report/sarif.ts';
-import type { Scene } from '../../../../harness/conformance/report/scene.ts';
 import { spaceTime } from '../../../../harness/conformance/report/space-time.ts';
-import { soakModel } from '../../../../harness/conformance/soak/soak.ts';
+import type { Scene } from '../../../../harness/conformance/result/scene.ts';
 import type {
   ProtocolResult,
   VerifyResult,
-} from '../../../../harness/conformance/verify-result.ts';
+} from '../../../../harness/conformance/result/verify-result.ts';
 import { lamp } from '../../../cli/results.ts';
 import { registerModel } from '../soak/register.ts';
 import { tally } from '../tally.ts';

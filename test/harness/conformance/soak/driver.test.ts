@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import type { LastingFaultKind } from '../../../../harness/conformance/model/soak-scope.ts';
 import { lastingFaultKinds } from '../../../../harness/conformance/soak/lasting-fault.ts';
 import { performRun } from '../../../../harness/conformance/soak/phases.ts';
 import { planOf, transientFaultKinds } from '../../../../harness/conformance/soak/plan.ts';
-import type { LastingFaultKind } from '../../../../harness/conformance/soak/soak-scope.ts';
 import { applyAll } from '../../../../harness/simulation/apply.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
 import { createWorld } from '../../../../harness/simulation/start.ts';

@@ -1,12 +1,12 @@
 /** Each stress condition finds a flaw of its kind in a small store, which passes the ordinary runs with that flaw. */
 import { expect, test } from 'vitest';
-import { soakModel } from '../../../../harness/conformance/soak/soak.ts';
-import { defineSoak } from '../../../../harness/conformance/soak/soak-scope.ts';
+import { soakModel } from '../../../../harness/conformance/checks/soak.ts';
+import { defineSoak } from '../../../../harness/conformance/model/soak-scope.ts';
 import {
   type Stress,
   type StressCondition,
   stressConditions,
-} from '../../../../harness/conformance/soak/stress/stress-scope.ts';
+} from '../../../../harness/conformance/model/stress-scope.ts';
 import { complete, persist, send, setTimer } from '../../../../impl/lib/effects.ts';
 import { withOptions } from '../../../../impl/lib/with-options.ts';
 import type { Envelope, Program, Protocol, Time } from '../../../../impl/protocol.ts';

@@ -1,7 +1,7 @@
 /** Two small protocols with durations, and a model whose specification allows every step. */
 
-import { defineMapping } from '../../../../harness/conformance/mapping/mapping.ts';
-import type { Model } from '../../../../harness/conformance/model.ts';
+import { defineMapping } from '../../../../harness/conformance/model/mapping.ts';
+import type { Model } from '../../../../harness/conformance/model/model.ts';
 import { grammarFiles } from '../../../../harness/files.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
 import { loadSpec } from '../../../../harness/tla/engine.ts';
@@ -26,7 +26,7 @@ export function modelOf(
   scope: Partial<Model['replay']>,
   timed: NonNullable<Model['timed']>,
 ): Model {
-  const base = { config: 'Any.cfg', protocol, options: {}, outside: () => workload };
+  const base = { config: 'Any.cfg', protocol, options: {}, workload: () => workload };
   const bounds = { ...base, faults: [], crashesMax: 0 };
   return {
     name: protocol.name,
@@ -35,7 +35,7 @@ export function modelOf(
     replay: { ...bounds, histories: 40, eventsMax: 60, clock: { share: 1 }, ...scope },
     refine: { ...bounds, worldsMax: 1000 },
     timed,
-    evidence: { operations: 0, bitten: {} },
+    evidence: { operations: 0, effectiveFaults: {} },
     mutants: [],
   };
 }

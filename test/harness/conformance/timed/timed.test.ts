@@ -1,24 +1,24 @@
 /** Generated histories on a clock, and the timed properties that are checked in them. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { defineSettings } from '../../../../harness/conformance/define-model.ts';
-import { defineMapping } from '../../../../harness/conformance/mapping/mapping.ts';
-import type { Model } from '../../../../harness/conformance/model.ts';
+import { replay, replayEvents } from '../../../../harness/conformance/checks/replay.ts';
+import { defineSettings } from '../../../../harness/conformance/model/define-model.ts';
+import { defineMapping } from '../../../../harness/conformance/model/mapping.ts';
+import type { Model } from '../../../../harness/conformance/model/model.ts';
+import { notBefore, within } from '../../../../harness/conformance/model/timed/bounds.ts';
+import { isWithinClockBounds } from '../../../../harness/conformance/model/timed/clock-scope.ts';
+import type {
+  TimedProperty,
+  TimedStep,
+} from '../../../../harness/conformance/model/timed/timed-property.ts';
 import { chosenSteps } from '../../../../harness/conformance/replay/choices.ts';
 import { plans } from '../../../../harness/conformance/replay/plan.ts';
-import { replay, replayEvents } from '../../../../harness/conformance/replay/replay.ts';
-import { inVariation } from '../../../../harness/conformance/replay/variation.ts';
-import { notBefore, within } from '../../../../harness/conformance/timed/bounds.ts';
-import { isWithinClockBounds } from '../../../../harness/conformance/timed/clock-scope.ts';
 import {
   addTimedRun,
   noTimedFigures,
   timedShortfalls,
-} from '../../../../harness/conformance/timed/timed-evidence.ts';
-import type {
-  TimedProperty,
-  TimedStep,
-} from '../../../../harness/conformance/timed/timed-property.ts';
+} from '../../../../harness/conformance/replay/timed-evidence.ts';
+import { inVariation } from '../../../../harness/conformance/run/variation.ts';
 import { type Applied, run } from '../../../../harness/simulation/apply.ts';
 import { usualFaults } from '../../../../harness/simulation/fault.ts';
 import { createWorld } from '../../../../harness/simulation/start.ts';

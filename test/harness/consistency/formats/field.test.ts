@@ -24,7 +24,7 @@ function read(text: string, name: string) {
   return parsed.value;
 }
 
-function complaint(text: string, name: string) {
+function errorText(text: string, name: string) {
   const parsed = parse(text, name);
   return parsed.ok ? undefined : parsed.problems[0];
 }
@@ -112,7 +112,7 @@ describe('events of Jepsen', () => {
       expect(read(each, 'register')).toEqual([wrote, info('1', 2, { type: 'read' })]);
       expect(readFaults(each, 'jepsen-txt')).toEqual([{ label: 'start', from: 0.5, to: null }]);
     }
-    expect(complaint('0\t:begin\t:write\t3\n0\t:ok\t:write\t3', 'register')).toMatchObject({
+    expect(errorText('0\t:begin\t:write\t3\n0\t:ok\t:write\t3', 'register')).toMatchObject({
       line: 1,
     });
   });
@@ -121,7 +121,7 @@ describe('events of Jepsen', () => {
     const at = (index: number, event: string) => event.replace('{', `{:index ${index}, `);
     const text = at(1, told('write', '3')) + at(0, asked('write', '3'));
     expect(read(text, 'register')).toEqual([wrote]);
-    expect(complaint(text.replace(':index 1', ':index 0'), 'register')).toMatchObject({ line: 1 });
+    expect(errorText(text.replace(':index 1', ':index 0'), 'register')).toMatchObject({ line: 1 });
   });
 
   it('may have anything in fields that nobody uses', () => {
@@ -136,7 +136,7 @@ describe('events of Jepsen', () => {
     ];
     for (const field of odd)
       expect(read(asked('write', '3') + told('write', `3, ${field}`), 'register')).toEqual([wrote]);
-    expect(complaint(asked('write', '22/7'), 'register')).toEqual({
+    expect(errorText(asked('write', '22/7'), 'register')).toEqual({
       line: 1,
       message: '22/7 is not a supported number format',
     });
@@ -170,7 +170,7 @@ describe('a key', () => {
 
   it('is missing where others have one', () => {
     const text = asked('write', '[7 3]') + told('write', '[7 3]') + asked('write', '3');
-    expect(complaint(text, 'register')).toEqual({
+    expect(errorText(text, 'register')).toEqual({
       line: 3,
       message: 'a write has no key: its value is 3, not [key value]',
     });
@@ -182,8 +182,8 @@ describe('a key', () => {
       JSON.stringify({ process: 'a', input: { type: 'get', key }, invoke: 0, outcome: 'info' });
     const message =
       'its key is "1", and 1 elsewhere: if they are the same key, write them the same way';
-    expect(complaint(edn, 'kv')).toEqual({ line: 3, message });
-    expect(complaint(`${line(1)}\n${line('1')}`, 'kv')).toEqual({ line: 2, message });
+    expect(errorText(edn, 'kv')).toEqual({ line: 3, message });
+    expect(errorText(`${line(1)}\n${line('1')}`, 'kv')).toEqual({ line: 2, message });
   });
 });
 
@@ -211,7 +211,7 @@ describe('collections', () => {
       info('1', 1, dequeue),
     ]);
     expect(read(asked('drain', 'nil') + told('drain', 'nil', 'fail'), 'queue')).toEqual([]);
-    expect(complaint(asked('drain', 'nil'), 'queue')?.message).toMatch('incomplete drain');
+    expect(errorText(asked('drain', 'nil'), 'queue')?.message).toMatch('incomplete drain');
   });
 });
 

@@ -32,7 +32,7 @@ describe('a recorded history of a replicated set', () => {
     expect(judgeReplicated(forgetful, 'add-wins-set')).toEqual({ verdict: 'ok' });
     expect(judgeReplicated(forgetful, 'add-wins-set', { isCausal: true })).toMatchObject({
       verdict: 'violation',
-      complaint: 'session a does not see a1 any more',
+      errorText: 'session a does not see a1 any more',
     });
   });
 

@@ -39,41 +39,41 @@ const options = {
   describe: (operation: Operation) => JSON.stringify(operation.input),
 };
 
-function complaintOf(...history: readonly Operation[]): string {
+function errorTextOf(...history: readonly Operation[]): string {
   const verdict = checkVisibility(history as History, options);
   if (verdict.verdict === 'ok') return 'ok';
-  return verdict.verdict === 'unknown' ? `unknown: ${verdict.reason}` : verdict.complaint;
+  return verdict.verdict === 'unknown' ? `unknown: ${verdict.reason}` : verdict.errorText;
 }
 
 describe('checkVisibility', () => {
   test('takes a history in which everybody reads what he saw', () => {
-    expect(complaintOf(add('a', '1', []), read('b', [], []), read('b', ['1'], ['x']))).toBe('ok');
+    expect(errorTextOf(add('a', '1', []), read('b', [], []), read('b', ['1'], ['x']))).toBe('ok');
   });
   test('two updates never have one name', () => {
-    expect(complaintOf(add('a', '1', []), add('b', '1', []))).toBe('two updates have the id 1');
+    expect(errorTextOf(add('a', '1', []), add('b', '1', []))).toBe('two updates have the id 1');
   });
   test('nobody sees what nobody did, unless an outcome is unknown', () => {
-    expect(complaintOf(read('a', ['9'], ['x']))).toContain(
+    expect(errorTextOf(read('a', ['9'], ['x']))).toContain(
       '9 was seen, but no completed operation',
     );
-    expect(complaintOf(lost, read('a', ['9'], ['x']))).toContain('unknown: 9 was seen');
+    expect(errorTextOf(lost, read('a', ['9'], ['x']))).toContain('unknown: 9 was seen');
   });
   test('visibility is causal', () => {
-    expect(complaintOf(add('a', '1', []), add('b', '2', ['1']), read('c', ['2'], ['x']))).toBe(
+    expect(errorTextOf(add('a', '1', []), add('b', '2', ['1']), read('c', ['2'], ['x']))).toBe(
       '2 was seen without 1, which its author saw',
     );
   });
   test('a session sees what it did before', () => {
-    expect(complaintOf(add('a', '1', []), read('a', [], []))).toBe(
+    expect(errorTextOf(add('a', '1', []), read('a', [], []))).toBe(
       'session a does not see 1 any more',
     );
   });
   test('an update does not see itself', () => {
-    expect(complaintOf(add('a', '1', ['1']))).toBe('1 saw itself');
+    expect(errorTextOf(add('a', '1', ['1']))).toBe('1 saw itself');
   });
   test('who saw the same is told the same', () => {
     const history = [add('a', '1', []), read('b', ['1'], ['x']), read('c', ['1'], ['y'])];
-    expect(complaintOf(...history)).toBe(
+    expect(errorTextOf(...history)).toBe(
       'two reads saw the same updates and returned different values',
     );
   });
@@ -95,33 +95,33 @@ describe('the types', () => {
     saw: string[] = [],
     stamp?: VisibleUpdate['stamp'],
   ): VisibleUpdate => ({ id, input, saw: new Set(saw), ...(stamp === undefined ? {} : { stamp }) });
-  const complaint = (type: ReplicatedType<never>, value: unknown, ...visible: VisibleUpdate[]) =>
-    (type as ReplicatedType).judge([{ value, visible }])?.complaint;
+  const errorText = (type: ReplicatedType<never>, value: unknown, ...visible: VisibleUpdate[]) =>
+    (type as ReplicatedType).judge([{ value, visible }])?.errorText;
 
   test('a counter is the sum', () => {
     const updates = [
       update('1', { type: 'increment', amount: 3 }),
       update('2', { type: 'decrement', amount: 1 }),
     ];
-    expect(complaint(replicatedCounter, 2, ...updates)).toBe(undefined);
-    expect(complaint(replicatedCounter, 3, ...updates)).toBe('it must be 2');
+    expect(errorText(replicatedCounter, 2, ...updates)).toBe(undefined);
+    expect(errorText(replicatedCounter, 3, ...updates)).toBe('it must be 2');
   });
 
   test('the last writer wins, and who saw a write is later', () => {
     const early = update('1', { value: 'x' }, [], [5, 'a']);
     const late = update('2', { value: 'y' }, [], [5, 'b']);
-    expect(complaint(lastWriterWins, 'y', early, late)).toBe(undefined);
-    expect(complaint(lastWriterWins, 'x', early, late)).toBe('it must be "y"');
-    expect(complaint(lastWriterWins, null)).toBe(undefined);
+    expect(errorText(lastWriterWins, 'y', early, late)).toBe(undefined);
+    expect(errorText(lastWriterWins, 'x', early, late)).toBe('it must be "y"');
+    expect(errorText(lastWriterWins, null)).toBe(undefined);
     const slow = update('3', { value: 'z' }, ['1'], [4, 'b']);
-    expect(complaint(lastWriterWins, 'x', early, slow)).toContain('3 saw 1');
+    expect(errorText(lastWriterWins, 'x', early, slow)).toContain('3 saw 1');
   });
 
   test('concurrent writes stay side by side until one has seen them', () => {
     const [x, y] = [update('1', { value: 'x' }), update('2', { value: 'y' })];
-    expect(complaint(multiValue, ['y', 'x'], x, y)).toBe(undefined);
-    expect(complaint(multiValue, ['y'], x, y)).toBe('it must be ["x","y"]');
-    expect(complaint(multiValue, ['z'], x, y, update('3', { value: 'z' }, ['1', '2']))).toBe(
+    expect(errorText(multiValue, ['y', 'x'], x, y)).toBe(undefined);
+    expect(errorText(multiValue, ['y'], x, y)).toBe('it must be ["x","y"]');
+    expect(errorText(multiValue, ['z'], x, y, update('3', { value: 'z' }, ['1', '2']))).toBe(
       undefined,
     );
   });
@@ -130,9 +130,9 @@ describe('the types', () => {
     const first = update('1', { type: 'add', elem: 'x' });
     const remove = update('2', { type: 'remove', elem: 'x' }, ['1']);
     const again = update('3', { type: 'add', elem: 'x' });
-    expect(complaint(addWinsSet, [], first, remove)).toBe(undefined);
-    expect(complaint(addWinsSet, ['x'], first, remove, again)).toBe(undefined);
-    expect(complaint(addWinsSet, ['x'], first, remove)).toBe('it must be []');
+    expect(errorText(addWinsSet, [], first, remove)).toBe(undefined);
+    expect(errorText(addWinsSet, ['x'], first, remove, again)).toBe(undefined);
+    expect(errorText(addWinsSet, ['x'], first, remove)).toBe('it must be []');
   });
 
   test('a list has one order that all readings agree on', () => {
@@ -145,16 +145,16 @@ describe('the types', () => {
         values.map((value) => ({ value, visible: [p, q] })),
       );
     expect(judge(['p', 'q'], ['p', 'q'])).toBe(undefined);
-    expect(judge(['p', 'q'], ['q', 'p'])?.complaint).toContain(
+    expect(judge(['p', 'q'], ['q', 'p'])?.errorText).toContain(
       'other reads have the opposite order',
     );
-    expect(judge(['p'])?.complaint).toContain('the elements p q');
+    expect(judge(['p'])?.errorText).toContain('the elements p q');
     const behind = update('r', { type: 'insert', elem: 'r', after: 'p' });
-    expect(complaint(stronglyOrderedList, ['r', 'p'], p, behind)).toBe('r was inserted after p');
+    expect(errorText(stronglyOrderedList, ['r', 'p'], p, behind)).toBe('r was inserted after p');
     const front = update('t', { type: 'insert', elem: 't', after: '' }, ['p']);
-    expect(complaint(stronglyOrderedList, ['t', 'p'], p, front)).toBe(undefined);
-    expect(complaint(stronglyOrderedList, ['p', 't'], p, front)).toBe('t was inserted before p');
+    expect(errorText(stronglyOrderedList, ['t', 'p'], p, front)).toBe(undefined);
+    expect(errorText(stronglyOrderedList, ['p', 't'], p, front)).toBe('t was inserted before p');
     const gone = update('s', { type: 'delete', target: 'p' });
-    expect(complaint(stronglyOrderedList, ['q'], p, q, gone)).toBe(undefined);
+    expect(errorText(stronglyOrderedList, ['q'], p, q, gone)).toBe(undefined);
   });
 });

@@ -2,7 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import type { Model } from '../../../../../harness/conformance/model.ts';
+import type { Model } from '../../../../../harness/conformance/model/model.ts';
+import { stepProperty } from '../../../../../harness/conformance/model/step-property.ts';
 import {
   type AutomaticOptions,
   mutateAutomatically,
@@ -12,8 +13,7 @@ import {
   metered,
 } from '../../../../../harness/conformance/mutants/automatic/step-limit.ts';
 import type { ModuleHost } from '../../../../../harness/conformance/mutants/module-graph.ts';
-import type { AutomaticMutant } from '../../../../../harness/conformance/mutants/mutants-result.ts';
-import { stepProperty } from '../../../../../harness/conformance/step-property.ts';
+import type { AutomaticMutant } from '../../../../../harness/conformance/result/mutants-result.ts';
 import { cases, isWhole } from '../../../../effort.ts';
 import { model } from '../../tally-mutants.ts';
 import { model as soaked } from '../../tally-soaked.ts';

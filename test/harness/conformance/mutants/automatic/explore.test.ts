@@ -3,8 +3,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { refine } from '../../../../../harness/conformance/checks/refine.ts';
 import { bind } from '../../../../../harness/conformance/mapping/session.ts';
-import type { Model } from '../../../../../harness/conformance/model.ts';
+import type { Model } from '../../../../../harness/conformance/model/model.ts';
 import { baselineOf } from '../../../../../harness/conformance/mutants/automatic/baseline.ts';
 import { codeEdits } from '../../../../../harness/conformance/mutants/automatic/code-operators.ts';
 import { applyEdit, named } from '../../../../../harness/conformance/mutants/automatic/edit.ts';
@@ -21,7 +22,6 @@ import {
 import { createModuleGraph } from '../../../../../harness/conformance/mutants/module-graph.ts';
 import { loadCompiler } from '../../../../../harness/conformance/mutants/patch.ts';
 import { transpileWith } from '../../../../../harness/conformance/mutants/transpile.ts';
-import { refine } from '../../../../../harness/conformance/refine/refine.ts';
 import type { Protocol } from '../../../../../impl/protocol.ts';
 import { isWhole } from '../../../../effort.ts';
 import { model } from '../../tally-mutants.ts';
@@ -69,7 +69,7 @@ describe('exploring the difference', () => {
   it('of unmutated code finds the same worlds and edges as refine', () => {
     const refined = refine(model, tallySpec('refine'));
     expect(book.graph.worlds.length).toBe(refined.worlds);
-    const none = { infected: new Set<number>(), newWorldsMax: 0, excused: [] };
+    const none = { infected: new Set<number>(), newWorldsMax: 0, waived: [] };
     expect(explore(book.graph, baseline.refine, none)).toEqual({ kind: 'nothing', complete: true });
   });
 
@@ -93,7 +93,7 @@ describe('exploring the difference', () => {
         const found = explore(book.graph, session, {
           infected: infection.refine,
           newWorldsMax: 20_000,
-          excused: [],
+          waived: [],
         });
         const expected =
           full.failure === undefined

@@ -1,13 +1,13 @@
 /** An automatic mutant is a reloaded copy of the code. That alone must not count as a kill. */
 import { expect, test, vi } from 'vitest';
-import { defineSettings } from '../../../../../harness/conformance/define-model.ts';
+import { defineSettings } from '../../../../../harness/conformance/model/define-model.ts';
+import { stepProperty } from '../../../../../harness/conformance/model/step-property.ts';
 import {
   baselineOf,
   type Protocols,
 } from '../../../../../harness/conformance/mutants/automatic/baseline.ts';
 import { createCodeMutantChecker } from '../../../../../harness/conformance/mutants/automatic/check-code-mutant.ts';
 import { recordCalls } from '../../../../../harness/conformance/mutants/automatic/recorded-calls.ts';
-import { stepProperty } from '../../../../../harness/conformance/step-property.ts';
 import type { Protocol } from '../../../../../impl/protocol.ts';
 import { tally } from '../../tally.ts';
 import { clients, tallyModel } from '../../tally-model.ts';

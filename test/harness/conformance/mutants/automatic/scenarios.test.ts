@@ -1,9 +1,9 @@
 /** The scenarios in the check of an automatic mutant. */
 import { expect, test, vi } from 'vitest';
+import { scenario } from '../../../../../harness/conformance/model/scenario.ts';
 import { baselineOf } from '../../../../../harness/conformance/mutants/automatic/baseline.ts';
 import { createCodeMutantChecker } from '../../../../../harness/conformance/mutants/automatic/check-code-mutant.ts';
 import { recordCalls } from '../../../../../harness/conformance/mutants/automatic/recorded-calls.ts';
-import { scenario } from '../../../../../harness/conformance/scenario.ts';
 import { tally } from '../../tally.ts';
 import { clients, tallyModel } from '../../tally-model.ts';
 import { tallySpec } from '../../tally-spec.ts';

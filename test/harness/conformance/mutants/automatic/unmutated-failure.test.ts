@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { replay } from '../../../../../harness/conformance/checks/replay.ts';
 import { unmutatedFailure } from '../../../../../harness/conformance/mutants/automatic/unmutated-failure.ts';
-import { replay } from '../../../../../harness/conformance/replay/replay.ts';
-import type { Failure } from '../../../../../harness/conformance/result.ts';
+import type { Failure } from '../../../../../harness/conformance/result/result.ts';
 import { tallyModel } from '../../tally-model.ts';
 import { type SpecOptions, tallySpec } from '../../tally-spec.ts';
 

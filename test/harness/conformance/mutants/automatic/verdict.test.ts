@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { combineAutomatic } from '../../../../../harness/conformance/mutants/automatic/verdict.ts';
-import type { AutomaticResult } from '../../../../../harness/conformance/mutants/mutants-result.ts';
+import type { AutomaticResult } from '../../../../../harness/conformance/result/mutants-result.ts';
 
 const share = (verdict: string, killed: number, survived: number, more = {}) =>
   ({

@@ -1,0 +1,83 @@
+/** Runs the fuzzer within a budget, and shrinks and reports its failure as replay does. */
+
+import type { Spec } from '../../tla/spec.ts';
+import { activate } from '../../tla/variants.ts';
+import type { ReportOptions } from '../explain/failure.ts';
+import { shrinkAndReport } from '../explain/shrink-and-report.ts';
+import { Fuzzer } from '../fuzz/fuzzer.ts';
+import type { StoredCorpus } from '../fuzz/stored-corpus.ts';
+import type { FuzzRound } from '../fuzz/tally.ts';
+import type { Model } from '../model/model.ts';
+import type { Feature } from '../replay/features.ts';
+import type { FuzzCounts } from '../result/fuzz-result.ts';
+import type { Progress } from '../result/result.ts';
+import { seedOf } from '../run/random.ts';
+
+/** The seed of the process with this index, from that of the whole search. */
+export function seedOfProcess(seed: number, index: number): number {
+  return seedOf(seed, index, 'load');
+}
+
+/** The work of one process, as plain data. */
+export interface FuzzJob {
+  readonly seed: number;
+  /** The search ends at the first of these limits. */
+  readonly seconds?: number | undefined;
+  readonly events?: number | undefined;
+  /** The corpora to continue from. */
+  readonly corpora?: readonly StoredCorpus[];
+}
+
+export interface FuzzOptions extends FuzzJob, ReportOptions {
+  /** Awaited about ten times a second. The search ends if it gives false. */
+  readonly mayContinue?: (progress: FuzzProgress) => boolean | Promise<boolean>;
+}
+
+/** `done` counts the runs. */
+export interface FuzzProgress extends Progress {
+  readonly counts: FuzzCounts;
+  readonly seconds: number;
+  readonly states: number;
+}
+
+/**
+ * A round ends at this effort, after a few minutes. The tables of a specification's states only grow, so a longer search
+ * must continue from the corpus, in a new process.
+ */
+const effortMax = 15_000_000;
+const pauseSeconds = 0.1;
+
+/** `spec` must be loaded with the configuration of `model.replay`. Throws what `replay` throws. */
+export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Promise<FuzzRound> {
+  const { seed, seconds = Infinity, events = Infinity, corpora = [], mayContinue } = options;
+  const begun = performance.now();
+  const states = new Map<Feature, number>();
+  let [now, pausedAt] = [0, 0];
+  const onState = (state: Feature): void => {
+    if (!states.has(state)) states.set(state, now);
+  };
+  const fuzzer = new Fuzzer(model, spec, { seed, onState });
+  const { counts } = fuzzer;
+  let isRestored = false;
+  function* work(): Generator<void> {
+    for (const corpus of corpora) yield* fuzzer.restore(corpus);
+    isRestored = true;
+    // Runs count too, because those of an empty scope have no events.
+    while (Math.max(counts.events, counts.runs) < events && fuzzer.effort < effortMax)
+      yield fuzzer.next();
+  }
+  for (const _ of work()) {
+    now = (performance.now() - begun) / 1000;
+    if (fuzzer.failing !== undefined || now >= seconds) break;
+    if (now - pausedAt < pauseSeconds) continue;
+    pausedAt = now;
+    const progress = { done: counts.runs, unit: 'runs', counts, seconds: now, states: states.size };
+    if ((await mayContinue?.(progress)) === false) break;
+  }
+  const corpus = isRestored ? { corpus: fuzzer.corpus() } : {};
+  const round = { counts, seconds: now, states: [...states], ...corpus };
+  if (fuzzer.failing === undefined) return round;
+  const { session, checks, run } = fuzzer.failing;
+  activate(session.spec);
+  return { ...round, failure: shrinkAndReport(session, checks, run, options) };
+}

@@ -1,0 +1,212 @@
+/**
+ * Replay: random histories of the code. Each step is checked against the spec, and the client history at the end. A
+ * failure is shrunk to a minimal event list, which is plain data and can be replayed anywhere. Only an investigation
+ * has a time limit, so the same seed gives the same histories and verdict on every machine.
+ */
+
+import type { Event } from '../../simulation/event.ts';
+import type { Spec } from '../../tla/spec.ts';
+import { activate } from '../../tla/variants.ts';
+import { begin, offerRun, type ReportOptions, reportRun } from '../explain/failure.ts';
+import { type FunctionOf, functionFinder } from '../explain/function-of-action.ts';
+import { sceneOf } from '../explain/scene-of-run.ts';
+import { shrinkAndReport } from '../explain/shrink-and-report.ts';
+import { createSessionCache, type Session, type SessionCache } from '../mapping/session.ts';
+import type { Model } from '../model/model.ts';
+import { DepthMeter, depthShortfalls } from '../replay/depth.ts';
+import { createMeter, shortfallsOf } from '../replay/evidence.ts';
+import type { Played } from '../replay/play.ts';
+import { shrinkVariation, variedCount, variedHistories } from '../replay/varied-histories.ts';
+import type { Failure, ReplayResult } from '../result/result.ts';
+import { verdictOf } from '../result/result.ts';
+import type { Scene } from '../result/scene.ts';
+import { failingScenario } from '../run/play-scenario.ts';
+import { defaultSeed, seedOfRound } from '../run/rounds.ts';
+import { type Checks, type Run, runEvents, runOnce } from '../run/run.ts';
+import { hiddenNondeterminism } from '../run/run-twice.ts';
+import { type Stage, stageOf } from '../run/stage.ts';
+import { variationLines } from '../run/variation.ts';
+import { type SearchOptions, searchFailure } from './replay-search.ts';
+
+export interface ReplayOptions extends ReportOptions, SearchOptions {
+  /** Default: `defaultSeed`. */
+  readonly seed?: number;
+  /** While the evidence is too little, further rounds of as many histories follow, up to this number in all. Default: 1. */
+  readonly roundsMax?: number;
+  /** Milliseconds, from any origin. */
+  readonly clock?: () => number;
+  readonly cache?: SessionCache | undefined;
+  /** Called with each random history that has run. */
+  readonly onHistory?: (run: Played) => void;
+}
+
+/**
+ * `spec` must be loaded with the configuration of `model.replay`. Throws MappingError if the mapping does not match it.
+ */
+export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): ReplayResult {
+  const { seed = defaultSeed, clock = () => performance.now() } = options;
+  const begun = clock();
+  const { cache = createSessionCache() } = options;
+  const fixed = stageOf(model, spec, cache);
+  const { session, checks } = fixed;
+  const meter = createMeter(model, session);
+  const depthMeter = new DepthMeter(model, { warns: options.buildsReport !== false });
+  const onRun: OnRun = (stage, run) => {
+    meter.add(run, run.refused, stage.session, stage.checks.model);
+    depthMeter.add(run, stage.checks.model);
+    options.onHistory?.(run);
+  };
+  const lacking = (): readonly string[] => [
+    ...shortfallsOf(model, meter.total(), meter.timedNames()),
+    ...depthShortfalls(depthMeter.total()),
+  ];
+  const search = (round: number): Searched => {
+    const roundSeed = seedOfRound(seed, round);
+    const first = searchFailure(fixed, onRun, options, roundSeed);
+    const random =
+      first.failing === undefined
+        ? first.hidden
+        : shrinkAndReport(session, checks, first.failing, options);
+    if (random !== undefined) return { failure: { ...random, seed }, unjudged: first.unjudged };
+    // Scenarios run after the random histories, because only a random failure can be shrunk.
+    const scenarios = round === 0 ? model.scenarios : [];
+    const scripted = failingScenario(session, checks, scenarios, (run) =>
+      depthMeter.add(run, model),
+    );
+    if (scripted !== undefined)
+      return { failure: reportRun(session, checks, scripted, options), unjudged: first.unjudged };
+    const second = searchVaried({ spec, fixed }, onRun, { ...options, cache }, roundSeed);
+    const failure = second.failure && { ...second.failure, seed };
+    return { failure, unjudged: first.unjudged + second.unjudged };
+  };
+  let { failure, unjudged } = search(0);
+  let rounds = 1;
+  const { roundsMax = 1 } = options;
+  while (failure === undefined && unjudged === 0 && rounds < roundsMax && lacking().length > 0)
+    ({ failure, unjudged } = search(rounds++));
+  const [measures, depth] = [meter.total(), depthMeter.total()];
+  const shortfalls = failure ? [] : lacking();
+  const sample = failure === undefined ? meter.sample() : undefined;
+  activate(session.spec);
+  return {
+    verdict: verdictOf(failure, unjudged, shortfalls),
+    seconds: (clock() - begun) / 1000,
+    seed,
+    ...(rounds === 1 ? {} : { rounds }),
+    ...measures,
+    ...(Object.keys(depth).length === 0 ? {} : { depth }),
+    shortfalls:
+      unjudged > 0 ? [`${unjudged} histories could not be checked`, ...shortfalls] : shortfalls,
+    ...(sample === undefined ? {} : { sample: sceneOf(session, sample, finder(session, options)) }),
+    ...(failure === undefined ? {} : { failure }),
+  };
+}
+
+type OnRun = (stage: Stage, run: Played) => void;
+
+interface Searched {
+  readonly failure: Failure | undefined;
+  readonly unjudged: number;
+}
+
+/** Runs the histories with a drawn setting or with nodes down. Their numbers follow those of the fixed scope. */
+function searchVaried(
+  { spec, fixed }: { readonly spec: Spec; readonly fixed: Stage },
+  onRun: OnRun,
+  options: ReplayOptions,
+  seed: number,
+): Searched {
+  const { model } = fixed.checks;
+  const { histories: before = model.replay.histories, cache, beforeHistory } = options;
+  const only = options.only === undefined ? undefined : options.only - before;
+  const total = variedCount(model, before);
+  const count = only !== undefined && (only < 1 || only > total) ? 0 : total;
+  const asked = { seed, count, only, cache, beforeHistory, judged: true };
+  let unjudged = 0;
+  let done = before;
+  for (const staged of variedHistories(model, { spec, fixed: fixed.session }, asked)) {
+    const { session, checks, run } = staged;
+    onRun(staged, run);
+    if (++done % 16 === 0) options.onProgress?.({ done, total: before + total, unit: 'histories' });
+    if (run.unjudged !== undefined) unjudged += 1;
+    if (run.found !== undefined) {
+      const isOver = begin(options, 'setting');
+      offerRun(staged, options);
+      const simple =
+        options.shrinkTriesMax === 0
+          ? staged
+          : shrinkVariation(model, spec, staged, { ...asked, isOver });
+      const failure = shrinkAndReport(simple.session, simple.checks, simple.run, options);
+      return { failure: { ...failure, ...simple.checks.model.replay.variation }, unjudged };
+    }
+    const hidden = options.twice && hiddenNondeterminism(session.scope, session.initial, run.steps);
+    if (hidden) {
+      const { variation } = checks.model.replay;
+      const report = [hidden.story, ...variationLines(variation)].join('\n');
+      return { failure: { ...hidden, story: report, ...variation }, unjudged };
+    }
+  }
+  return { failure: undefined, unjudged };
+}
+
+function finder(session: Session, { sources }: ReportOptions): FunctionOf {
+  return functionFinder(sources, session);
+}
+
+/**
+ * Runs an event list, and returns its failure with the report, if any. With `settles: false` the run ends at its last
+ * event.
+ */
+export function replayEvents(
+  model: Model,
+  spec: Spec,
+  events: readonly Event[],
+  options: ReportOptions & Pick<ReplayOptions, 'cache'> & { readonly settles?: boolean } = {},
+): Failure | undefined {
+  const { session, checks } = stageOf(model, spec, options.cache);
+  const run =
+    options.settles === false
+      ? runOnce(session, checks, events, false)
+      : runEvents(session, checks, events);
+  return failureOf(session, checks, run, options);
+}
+
+function failureOf(
+  session: Session,
+  checks: Checks,
+  { found, ...run }: Run,
+  options: ReportOptions,
+): Failure | undefined {
+  return found && reportRun(session, checks, { ...run, found }, options);
+}
+
+export interface RecordedRunResult {
+  readonly failure: Failure | undefined;
+  /** The reason why a check could not finish, if any. */
+  readonly unjudged: string | undefined;
+}
+
+/** Checks a recorded run as it is: the workload's bounds do not apply, and the run is not settled. */
+export function checkRecorded(
+  model: Model,
+  spec: Spec,
+  events: readonly Event[],
+  options: ReportOptions = {},
+): RecordedRunResult {
+  const { session, checks } = stageOf(model, spec);
+  const run = runOnce(session, checks, events, false, 'scripted');
+  return { failure: failureOf(session, checks, run, options), unjudged: run.unjudged };
+}
+
+/** The diagram data of an event list, whether it fails or not. */
+export function sceneOfEvents(
+  model: Model,
+  spec: Spec,
+  events: readonly Event[],
+  options: ReportOptions = {},
+): Scene {
+  const { session, checks } = stageOf(model, spec);
+  const run = runEvents(session, checks, events);
+  activate(session.spec);
+  return sceneOf(session, run, finder(session, options));
+}

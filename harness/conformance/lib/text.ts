@@ -1,0 +1,95 @@
+/** The layout of failure reports: columns, indentation, and text that is cut to fit a screen. */
+import { alignColumns } from '../../simulation/describe.ts';
+import type { Span } from '../../tla/syntax/ast.ts';
+
+/** The width of a brief report. */
+export const screenColumns = 100;
+
+export function cut(text: string, max: number = screenColumns): string {
+  return text.length <= max ? text : `${text.slice(0, max - 3)}...`;
+}
+
+/** At most `linesMax` lines that fit the screen. The last one counts those that are left out. */
+export function clip(lines: readonly string[], linesMax: number): readonly string[] {
+  const kept = lines.length > linesMax ? lines.slice(0, linesMax - 1) : lines;
+  const left = lines.length - kept.length;
+  return [...kept.map((line) => cut(line)), ...(left === 0 ? [] : [`  (${left} more lines)`])];
+}
+
+/** Breaks a sentence at spaces into at most `linesMax` lines, and cuts the last one. */
+export function wrap(
+  text: string,
+  linesMax: number,
+  width: number = screenColumns,
+): readonly string[] {
+  const lines: string[] = [];
+  let rest = text.replace(/\s*\n\s*/g, ' ');
+  while (rest.length > width && lines.length < linesMax - 1) {
+    const space = rest.lastIndexOf(' ', width);
+    const end = space < width / 2 ? width : space;
+    lines.push(rest.slice(0, end).trimEnd());
+    rest = rest.slice(end).trimStart();
+  }
+  return [...lines, cut(rest, width)];
+}
+
+/** Like `clip`, but a long line continues on a second one while there is room. */
+export function clipOrContinue(lines: readonly string[], linesMax: number): readonly string[] {
+  let room = linesMax - lines.length;
+  const continued = lines.flatMap((line) => {
+    if (line.length <= screenColumns || room-- <= 0) return [line];
+    const margin = ' '.repeat(line.search(/\S|$/));
+    const [first, second] = wrap(line.trim(), 2, screenColumns - margin.length - 2);
+    return [`${margin}${first}`, ...(second === undefined ? [] : [`${margin}  ${second}`])];
+  });
+  return clip(continued, linesMax);
+}
+
+/** The values of one place: on one line if that fits when indented, and otherwise one below the other. */
+export function comparedLines(
+  place: string,
+  values: readonly (readonly [label: string, value: string])[],
+): readonly string[] {
+  const line = `${place}: ${values.map(([label, value]) => `${value} ${label}`).join(', ')}`;
+  if (line.length + 2 <= screenColumns) return [line];
+  return [`${place}:`, ...indent(columns(values))];
+}
+
+// `alignColumns` right-aligns its first column, which suits numbers. An empty first column keeps names left-aligned.
+export function columns(rows: readonly (readonly string[])[]): readonly string[] {
+  if (rows.length === 0) return [];
+  return alignColumns(rows.map((row) => ['', ...row]))
+    .split('\n')
+    .map((line) => line.slice(2));
+}
+
+export function indent(lines: readonly string[]): readonly string[] {
+  return lines.map((line) => `  ${line}`.trimEnd());
+}
+
+/** Joins groups of lines, with a blank line between them. */
+export function paragraphs(groups: readonly (readonly string[])[]): string {
+  return groups
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n');
+}
+
+export function oneLine(text: string): string {
+  return text.replace(/\s+/g, ' ');
+}
+
+export function sentence(text: string): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('.') ? '' : '.'}`;
+}
+
+export function placeOf({ file, line, column }: Span): string {
+  return `${file}:${line}:${column}`;
+}
+
+/** The most lines of a summary. */
+export const summaryMax = 3;
+
+export function summaryLines(summary: string): readonly string[] {
+  return wrap(sentence(summary), summaryMax);
+}

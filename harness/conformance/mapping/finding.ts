@@ -1,0 +1,223 @@
+/**
+ * A finding: the structured description of what failed in a run. Two findings are the same failure if their classes are
+ * equal. Shrinking compares only classes, so a class names what failed (action and conjunct, invariant, condition),
+ * never where or with which values.
+ */
+import type { History } from '../../consistency/history.ts';
+import type { Violation } from '../../consistency/linearizability/linearizability.ts';
+import type { AnyObject } from '../../consistency/linearizability/steps.ts';
+import type { Falsehood, Spec, State } from '../../tla/spec.ts';
+import { show } from '../../tla/values/print.ts';
+import { placesIn } from '../lib/stack-places.ts';
+import { describeFalsehood } from './allowed-steps.ts';
+import { type NamedAction, showAction } from './dictionary.ts';
+import { differingVariables } from './difference.ts';
+import { whyNotBetween } from './named-steps.ts';
+import { ownConjunct } from './own-conjunct.ts';
+import type { Forbidden } from './session.ts';
+
+export type Finding = AnyFinding & {
+  /** Set if a further mapping found it: its index in `Model.mappings`, and its module. */
+  readonly further?: { readonly index: number; readonly module: string };
+};
+
+type Thrower = 'implementation' | 'mapping' | 'model' | 'specification';
+
+type AnyFinding =
+  /** A step of the code that the spec does not allow under its name. */
+  | {
+      readonly kind: 'step';
+      readonly name: string;
+      readonly class: string;
+      readonly forbidden: Forbidden;
+      readonly falsehood: Falsehood | undefined;
+      /** The action's own conjunct, if `falsehood` lies inside a definition that it calls. */
+      readonly conjunct?: string | undefined;
+      /** With hidden variables: the number of candidate states, and the result of each step that was tried. */
+      readonly tried?: { readonly states: number; readonly attempts: readonly string[] };
+    }
+  | {
+      readonly kind: 'initial';
+      readonly name: string;
+      readonly class: string;
+      readonly state: State;
+    }
+  | {
+      readonly kind: 'invariant';
+      /** The formula is an action property, `[][A]_v`, and `state` is the state after the step. */
+      readonly isOfSteps?: true;
+      readonly name: string;
+      readonly class: string;
+      readonly state: State;
+      readonly falsehood: Falsehood | undefined;
+    }
+  /** A property of the code that is checked without the specification. `details` are lines of the report. */
+  | {
+      readonly kind: 'property';
+      readonly name: string;
+      readonly class: string;
+      readonly summary: string;
+      readonly details: readonly string[];
+    }
+  | {
+      readonly kind: 'consistency';
+      readonly name: string;
+      readonly class: string;
+      readonly history: History;
+      readonly verdict: Violation;
+      readonly object: AnyObject;
+    }
+  | {
+      readonly kind: 'condition';
+      readonly name: string;
+      readonly class: string;
+      readonly broken: string;
+      readonly words: string;
+    }
+  | {
+      readonly kind: 'settled';
+      readonly name: string;
+      readonly class: string;
+      readonly message: string;
+    }
+  | {
+      readonly kind: 'scenario';
+      readonly name: string;
+      readonly class: string;
+      readonly message: string;
+      /** A move or the assertion threw, because of a bug in it or in code that it calls. */
+      readonly hasThrown?: true;
+    }
+  /** `thrower` is the side whose code threw. */
+  | {
+      readonly kind: 'exception';
+      readonly name: string;
+      readonly class: string;
+      readonly error: Error;
+      readonly thrower: Thrower;
+    };
+
+/** A step the spec does not allow. The class holds the actions' names and the conjunct at fault. */
+export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
+  const { actions, failing, from, before, after, broken } = forbidden;
+  if (broken !== undefined) return violatedStepProperty(spec, broken.name, from, broken.to);
+  const action = actions[failing];
+  if (action === undefined) {
+    const changed = differingVariables(spec, before, after).join(', ');
+    return {
+      kind: 'step',
+      name: 'stutter',
+      class: `step|stutter|${changed}`,
+      forbidden,
+      falsehood: undefined,
+    };
+  }
+  const isLast = failing === actions.length - 1;
+  const falsehood = whyNotBetween(spec, action, { from, to: after, isLast });
+  const names = actions.map(({ name }) => name).join(';');
+  const conjunct = falsehood?.text.replace(/\s+/g, ' ') ?? '';
+  return {
+    kind: 'step',
+    name: action.name,
+    class: `step|${names}|${conjunct}`,
+    forbidden,
+    falsehood,
+    conjunct: falsehood && ownConjunct(spec, falsehood, action.name),
+  };
+}
+
+export function violatedInvariant(spec: Spec, name: string, state: State): Finding {
+  const falsehood = spec.explainInvariant(name, state);
+  return { kind: 'invariant', name, class: `invariant|${name}`, state, falsehood };
+}
+
+export function violatedStepProperty(spec: Spec, name: string, from: State, to: State): Finding {
+  const falsehood = spec.explainStepProperty(name, from, to);
+  const about = { name, class: `invariant|${name}`, state: to, falsehood };
+  return { kind: 'invariant', isOfSteps: true, ...about };
+}
+
+export function violatedProperty(
+  name: string,
+  summary: string,
+  details: readonly string[] = [],
+): Finding {
+  return { kind: 'property', name, class: `property|${name}`, summary, details };
+}
+
+export function thrown(error: Error, thrower: Thrower): Finding {
+  const [first] = error.message.split('\n');
+  return {
+    kind: 'exception',
+    name: error.name,
+    class: `exception|${error.name}|${first}`,
+    error,
+    thrower,
+  };
+}
+
+/** One sentence, with the names of the action and of the property. */
+export function summaryOf(found: Finding): string {
+  const summary = plainSummaryOf(found);
+  return found.further === undefined ? summary : `in ${found.further.module}, ${summary}`;
+}
+
+function plainSummaryOf(found: Finding): string {
+  switch (found.kind) {
+    case 'step':
+      return stepSummary(found);
+    case 'initial':
+      return 'the initial state of the code is not an initial state of the specification';
+    case 'invariant':
+      return found.isOfSteps
+        ? `property ${found.name} is false for a step that the code takes`
+        : `invariant ${found.name} is false in a state that the code reaches`;
+    case 'property':
+      return found.summary;
+    case 'consistency':
+      return `the client history is not linearizable as a ${found.name}`;
+    case 'condition':
+      return `the client history violates the condition "${found.broken}"`;
+    case 'settled':
+      return `after the faults stopped: ${found.message}`;
+    case 'scenario':
+      return `in the scenario '${found.name}': ${found.message}`;
+    case 'exception':
+      return `the ${found.thrower} threw ${found.error.name}: ${found.error.message.split('\n')[0]}${placeOfCause(found.error)}`;
+  }
+}
+
+function stepSummary(found: Extract<Finding, { kind: 'step' }>): string {
+  const { forbidden, falsehood, conjunct: own } = found;
+  const { actions, failing } = forbidden;
+  const action = actions[failing];
+  if (action === undefined) {
+    return 'the mapping declares the event a stuttering step, but it changes the abstract state';
+  }
+  const sequence =
+    actions.length > 1
+      ? ` (action ${failing + 1} of ${actions.map(({ name }) => name).join(', ')})`
+      : '';
+  const why =
+    own === undefined ? falsehood && describeFalsehood(falsehood, action.name) : `${own} is false`;
+  return `the specification does not allow this step as ${inShort(action)}${sequence}${why === undefined ? '' : `: ${why}`}`;
+}
+
+/** Truncates long arguments for the summary. The report shows them in full. */
+function inShort(action: NamedAction): string {
+  const args = (action.open ?? action.args).map((value) =>
+    value === undefined ? '?' : show(value),
+  );
+  const short = args.map((text) => (text.length > 30 ? `${text.slice(0, 27)}...` : text));
+  return args.length === 0 ? action.name : `${action.name}(${short.join(', ')})`;
+}
+
+export function showSequence(actions: readonly NamedAction[]): string {
+  return actions.map(showAction).join(', then ');
+}
+
+/** The location at which a program threw, if the stack trace has one. */
+function placeOfCause({ cause }: Error): string {
+  const [place] = cause instanceof Error ? placesIn(cause) : [];
+  return place !== undefined && /\.[mc]?ts:/.test(place) ? ` at ${place}` : '';
+}

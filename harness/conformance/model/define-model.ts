@@ -1,0 +1,143 @@
+/** A model as its author writes it, and the defaults that complete it. */
+
+import type {
+  Model,
+  ModelConfig,
+  RefineScope,
+  Scope,
+  Settings,
+  SettingsDefinition,
+} from './model.ts';
+import { noConfig, noMapping } from './no-specification.ts';
+import {
+  type InEitherNames,
+  type OlderModel,
+  type OlderRunScope,
+  renamedSections,
+  withBothNames,
+} from './older-names.ts';
+import { settingKey } from './settings.ts';
+import { withChecksOf } from './setup.ts';
+
+/** A `Scope` as written in a model. */
+export type ScopeDefinition = InEitherNames<Scope>;
+
+/** A scope for exhaustive refinement as written in a model. */
+export type RefineScopeDefinition = InEitherNames<RefineScope>;
+
+/** The settings for a real cluster as written in a model. */
+export type RunScopeDefinition = OlderRunScope;
+
+/** The argument of `defineModel`. */
+export interface ModelDefinition
+  extends Omit<Model, 'replay' | 'refine' | 'refineAlso' | 'run' | 'evidence' | 'configs'> {
+  /** A configuration that is only named, or has no `expect`, must hold with the counts in `recorded`. */
+  readonly configs: readonly (string | Optional<ModelConfig, 'expect'>)[];
+  /** Random replay: generous bounds and a realistic network. */
+  readonly replay: InEitherNames<Model['replay']>;
+  /** Exhaustive refinement: small bounds, and the network of the specification. */
+  readonly refine: RefineScopeDefinition;
+  /** Further scopes for refinement. */
+  readonly refineAlso?: readonly RefineScopeDefinition[];
+  /** How the protocol runs as a real cluster. */
+  readonly run?: RunScopeDefinition;
+  /** Minimums below which a run is `vacuous`. `effectiveFaults`: in how many histories each fault must change something. */
+  readonly evidence: InEitherNames<Model['evidence']>;
+}
+
+type Optional<T, Fields extends keyof T> = Omit<T, Fields> & Partial<Pick<T, Fields>>;
+type SpecificationFields =
+  | 'configs'
+  | 'mapping'
+  | 'mappings'
+  | 'fairness'
+  | 'refine'
+  | 'refineAlso';
+
+/** The argument of `defineModel` for code without a specification. It needs only a name and a scope for replay. */
+export interface CodeModelDefinition
+  extends Optional<Omit<ModelDefinition, SpecificationFields | 'replay'>, 'evidence' | 'mutants'> {
+  /** Defaults: an unreliable network, 3 crashes, and 200 histories of up to 100 events. */
+  readonly replay: Optional<
+    Omit<Model['replay'], 'config' | 'constants'>,
+    'options' | 'crashesMax' | 'histories' | 'eventsMax'
+  >;
+}
+
+/**
+ * Defines a model. A model file exports the result as `model`.
+ *
+ * @param given The scopes and the checks. A model without `configs`, `mapping`, `refine` and `replay.config` has no
+ *   specification.
+ * @returns The model, with its defaults.
+ * @example
+ * // A variant of a model with another workload.
+ * const variant = defineModel({ ...model, replay: { ...model.replay, workload: readsOnly } });
+ */
+export function defineModel(given: ModelDefinition | CodeModelDefinition): Model & OlderModel {
+  const definition = isOfCode(given) ? withoutSpecification(given) : given;
+  const sections = renamedSections
+    .filter((section) => definition[section] !== undefined)
+    .map((section) => [section, withBothNames(definition[section])]);
+  const named = { ...definition, ...Object.fromEntries(sections) };
+  const model = withRecorded(named) as Model & OlderModel;
+  const protocol = model?.replay?.protocol;
+  return protocol instanceof Object ? withChecksOf(model, protocol) : model;
+}
+
+function withRecorded(definition: ModelDefinition): Model {
+  const { recorded, configs, mutants } = definition ?? {};
+  if (!recorded || !Array.isArray(configs) || !Array.isArray(mutants)) return definition as Model;
+  return {
+    ...(definition as Model),
+    configs: configs.map((entry) => {
+      const config = typeof entry === 'string' ? { file: entry } : entry;
+      const [distinct, generated, depth] = recorded.states?.[config?.file] ?? [];
+      return { expect: { verdict: 'ok', distinct, generated, depth }, ...config };
+    }),
+    mutants: mutants.map((mutant) => {
+      const shownBy = recorded.mutants?.[mutant?.name];
+      return shownBy === undefined ? mutant : { shownBy, ...mutant };
+    }),
+  };
+}
+
+function isOfCode(given: ModelDefinition | CodeModelDefinition): given is CodeModelDefinition {
+  const { configs, mapping, mappings, refine, refineAlso, replay } = Object(given);
+  const parts = [configs, mapping, mappings, refine, refineAlso, replay?.config];
+  return parts.every((part) => part === undefined);
+}
+
+function withoutSpecification(definition: CodeModelDefinition): ModelDefinition {
+  const defaults = { options: {}, crashesMax: 3, histories: 200, eventsMax: 100 };
+  const replay = { ...defaults, ...definition?.replay, config: noConfig };
+  const operations = (definition?.object ?? definition?.condition) === undefined ? 0 : 1;
+  return {
+    evidence: { operations, effectiveFaults: {} },
+    mutants: [],
+    ...definition,
+    configs: [],
+    mapping: noMapping,
+    replay,
+    refine: { ...replay, worldsMax: 0 },
+  };
+}
+
+/**
+ * Defines the settings of a model, as `replay.settings`.
+ *
+ * @returns The definition with a method `of`, which gives mappings, workloads and conditions the setting of a world.
+ * @example
+ * const settings = defineSettings({
+ *   draw: (fc) => fc.record({ servers: fc.integer({ min: 3, max: 5 }) }),
+ *   scope: ({ servers }) => ({
+ *     protocol: store(nodeNames('s', servers)),
+ *     constants: { Server: new Set(nodeNames('s', servers)) },
+ *   }),
+ * });
+ */
+export function defineSettings<Setting>(
+  definition: SettingsDefinition<Setting>,
+): Settings<Setting> {
+  return { ...definition, of: ({ options }) => (options as Record<symbol, Setting>)[settingKey] };
+}

@@ -1,0 +1,130 @@
+/** The refinement mapping: an abstraction function from worlds to TLA+ states, and rules that map events to actions. */
+import type { Effect, NodeId } from '../../../impl/protocol.ts';
+import type { Event, EventType } from '../../simulation/event.ts';
+import type { World } from '../../simulation/world.ts';
+import { placesIn } from '../lib/stack-places.ts';
+
+/** A spec action with its arguments as plain data: `['Prepare', 'rm1']`. */
+export type SpecAction = readonly [name: string, ...args: unknown[]];
+
+/**
+ * The rule for an event that must not change the abstract state. An event type that cannot change it, such as `drop` in
+ * most protocols, needs no rule.
+ */
+export const stutter = 'stutter' as const;
+
+/** Stands for an action's argument that the world does not determine. The engine searches for a value that allows the step. */
+export const inferred: unique symbol = Symbol('inferred');
+
+/** The result of a mapping rule: a stuttering step, one action, or several actions in order. An empty list stutters. */
+export type Mapped = typeof stutter | SpecAction | readonly SpecAction[];
+
+/** The argument of a mapping rule: the event, the worlds before and after it, and the effects of its step. */
+export interface MappingContext<E extends Event = Event> {
+  readonly event: E;
+  readonly before: World;
+  readonly after: World;
+  /** The node that takes the step: the destination of a delivery, the node of a timer, call, input, crash, restart. */
+  readonly node: NodeId;
+  /** The effects that were carried out, in order; fewer than the step has if the node crashed in the middle. */
+  readonly effects: readonly Effect[];
+}
+
+export type Rule<T extends EventType> =
+  | typeof stutter
+  | ((context: MappingContext<Extract<Event, { type: T }>>) => Mapped);
+
+/**
+ * A refinement mapping from the code to a specification. An event that leaves the abstract state unchanged is always
+ * allowed, as stuttering is in TLA+. Any other event needs a rule for its type. If `crashAfter` cut a step short, the
+ * actions of the `crash` rule follow those of the step.
+ */
+export interface Mapping {
+  /** The module whose actions are named. */
+  readonly module: string;
+  /**
+   * Variables that the abstraction leaves out, because the world does not determine them. Replay then keeps every state of
+   * the spec that explains the run so far (hidden-variables.ts); refine and drive want a complete mapping.
+   */
+  readonly hidden?: readonly string[];
+  /** One property for each other variable of the module, as plain data (see Spec.toValue). */
+  readonly abstraction: (world: World) => Readonly<Record<string, unknown>>;
+  readonly actions: { readonly [T in EventType]?: Rule<T> };
+  /** The signature that the mapping uses. If given, it is compared with the specification before any run. */
+  readonly vocabulary?: Signature;
+  /** The mapping's source position, such as `models/raft/mapping.ts:21:24`, if the stack trace has it. */
+  readonly at?: string | undefined;
+}
+
+/**
+ * Defines a mapping, and records its source position for error messages. `defineSignature` adds type checks.
+ *
+ * @example
+ * defineMapping({
+ *   module: 'Counter',
+ *   abstraction: ({ nodes }) => ({ total: nodes.get('server')?.records.length }),
+ *   actions: { deliver: () => ['Add'] },
+ * });
+ */
+export function defineMapping(mapping: Mapping): Mapping {
+  const [, at] = placesIn(new Error());
+  return { ...mapping, at };
+}
+
+/** A specification's signature: its variables, and its actions with their parameters. */
+export interface Signature {
+  readonly module: string;
+  readonly variables: readonly string[];
+  readonly actions: Readonly<Record<string, readonly string[]>>;
+}
+
+/** As many arguments as there are parameters. */
+type Arguments<Parameters extends readonly string[]> = {
+  readonly [Index in keyof Parameters]: unknown;
+};
+
+/** An action of a signature with its arguments: `ActionOf<typeof spec>`. */
+export type ActionOf<V extends Signature> = {
+  [Name in keyof V['actions'] & string]: readonly [Name, ...Arguments<V['actions'][Name]>];
+}[keyof V['actions'] & string];
+
+/** `Mapped`, restricted to the actions of a signature. */
+export type MappedOf<V extends Signature> = typeof stutter | ActionOf<V> | readonly ActionOf<V>[];
+
+interface MappingOf<V extends Signature, Hidden extends V['variables'][number]> {
+  readonly hidden?: readonly Hidden[];
+  readonly abstraction: (
+    world: World,
+  ) => Readonly<Record<Exclude<V['variables'][number], Hidden>, unknown>>;
+  readonly actions: {
+    readonly [T in EventType]?:
+      | typeof stutter
+      | ((context: MappingContext<Extract<Event, { type: T }>>) => MappedOf<V>);
+  };
+}
+
+/**
+ * Declares a specification's signature, so that the compiler checks the mapping: a missing variable, an unknown action or
+ * a wrong number of arguments does not compile. The signature is compared with the specification before any run.
+ *
+ * @returns The signature with a method `mapping`, which takes `abstraction`, `actions` and optionally `hidden`.
+ * @example
+ * const spec = defineSignature({ module: 'Counter', variables: ['total'], actions: { Add: [] } });
+ * const mapping = spec.mapping({
+ *   abstraction: ({ nodes }) => ({ total: nodes.get('server')?.records.length }),
+ *   actions: { deliver: () => ['Add'] },
+ * });
+ */
+export function defineSignature<const V extends Signature>(vocabulary: V) {
+  return {
+    ...vocabulary,
+    // In two steps, since the compiler takes the names from the first and holds the second to them.
+    mapping<const Hidden extends V['variables'][number] = never>(
+      mapping: MappingOf<V, Hidden>,
+    ): Mapping {
+      const [, at] = placesIn(new Error());
+      const { module } = vocabulary;
+      return { module, vocabulary, at, ...(mapping as MappingOf<Signature, string>) };
+    },
+  };
+}

@@ -1,0 +1,140 @@
+/** Checks the properties of single nodes in simulated runs: node invariants, step properties and compaction. */
+import type { NodeId } from '../../../impl/protocol.ts';
+import type { Applied } from '../../simulation/apply.ts';
+import { showValue } from '../../simulation/describe.ts';
+import { filesOf } from '../../simulation/disk.ts';
+import type { World } from '../../simulation/world.ts';
+import { dataDifferences } from '../lib/data-difference.ts';
+import { cut } from '../lib/text.ts';
+import { callModel } from '../mapping/dictionary.ts';
+import { type Finding, violatedProperty } from '../mapping/finding.ts';
+import { type CompactionRule, compactionProblem } from '../model/compaction.ts';
+import { comparisonLines, forgetComparison } from '../model/compared.ts';
+import type { Model } from '../model/model.ts';
+import type { NodeStep } from '../model/step-property.ts';
+
+type Properties = Pick<Model, 'invariants' | 'stepProperties'>;
+
+/** Called with the name of each property that applied. */
+type OnApplied = ((name: string) => void) | undefined;
+
+export function hasNodeProperties({ invariants = [], stepProperties = [] }: Properties): boolean {
+  return invariants.length + stepProperties.length > 0;
+}
+
+/** The first violated invariant of any node. Throws ModelError if an invariant throws. */
+export function checkNodes(
+  model: Properties,
+  world: World,
+  onApplied?: OnApplied,
+): Finding | undefined {
+  return firstOf(world.nodes.keys(), (node) => checkNode(model, world, node, onApplied));
+}
+
+const handled: readonly string[] = ['deliver', 'timer', 'sync', 'call', 'input'];
+
+/** Checks a step, and the state that it leads to. Throws ModelError if a property throws. */
+export function checkNodeStep(
+  model: Properties,
+  { node, event, effects, before, after }: Applied,
+  onApplied?: OnApplied,
+): Finding | undefined {
+  const [was, is] = [before.nodes.get(node), after.nodes.get(node)];
+  if (is?.up !== true) return undefined;
+  if (event.type === 'restart') return checkNode(model, after, node, onApplied);
+  if (!handled.includes(event.type)) return undefined;
+  const step: NodeStep = {
+    node,
+    event,
+    effects,
+    before: was?.state,
+    after: is.state,
+    world: after,
+  };
+  const found = firstOf(model.stepProperties ?? [], ({ name, appliesTo, holds }) =>
+    callModel(`the step property '${name}'`, () => {
+      if (!appliesTo(step)) return undefined;
+      onApplied?.(name);
+      forgetComparison();
+      const result = holds(step);
+      if (result === true) return undefined;
+      const why = typeof result === 'string' && result !== '' ? `: ${result}` : '';
+      const compared = comparisonLines();
+      const details = compared.length > 0 || why !== '' ? compared : changeLines(step);
+      return violatedProperty(name, `a step of ${node} violates '${name}'${why}`, details);
+    }),
+  );
+  return found ?? checkNode(model, after, node, onApplied);
+}
+
+const changesMax = 4;
+const valueMax = 30;
+
+/** For a property that gives no reason: the first changes of the node's state. */
+function changeLines({ before, after }: NodeStep): readonly string[] {
+  const lines: string[] = [];
+  for (const { path, values } of dataDifferences(before, after, 'state')) {
+    if (lines.length === changesMax) break;
+    const [was, is] = values.map((value) =>
+      value === undefined ? 'absent' : cut(showValue(value), valueMax),
+    );
+    lines.push(`${path}: ${was} before, ${is} after`);
+  }
+  return lines.length === 0 ? ['The state did not change.'] : lines;
+}
+
+function checkNode(
+  { invariants = [] }: Properties,
+  world: World,
+  node: NodeId,
+  onApplied: OnApplied,
+): Finding | undefined {
+  const state = world.nodes.get(node)?.state;
+  if (world.nodes.get(node)?.up !== true) return undefined;
+  return firstOf(invariants, ({ name, appliesTo, violation }) =>
+    callModel(`the invariant '${name}'`, () => {
+      if (appliesTo?.(state, node) === false) return undefined;
+      onApplied?.(name);
+      forgetComparison();
+      const problem = violation(state, node);
+      if (problem === undefined) return undefined;
+      return violatedProperty(
+        name,
+        `the state of ${node} violates '${name}': ${problem}`,
+        comparisonLines(),
+      );
+    }),
+  );
+}
+
+/** Checks the compaction of these nodes' records. Throws ModelError if the model's normaliser throws. */
+export function checkCompaction(
+  { compaction }: Pick<Model, 'compaction'>,
+  world: World,
+  nodes: Iterable<NodeId>,
+): Finding | undefined {
+  const rule: CompactionRule | undefined = compaction && {
+    why: compaction.why,
+    normalise: (state, node) =>
+      callModel('compaction.normalise', () => compaction.normalise(state, node)),
+    normaliseEffect: (effect) =>
+      callModel('compaction.normaliseEffect', () => compaction.normaliseEffect?.(effect)),
+  };
+  return firstOf(nodes, (node) => {
+    const own = world.nodes.get(node);
+    if (own === undefined || own.records.length === 0) return undefined;
+    const program = world.protocol.program(node);
+    if (program.compacted === undefined) return undefined;
+    const stored = { records: own.records, files: filesOf(own.disk) };
+    const [summary, ...details] = compactionProblem(program, node, stored, rule) ?? [];
+    return summary === undefined ? undefined : violatedProperty('compaction', summary, details);
+  });
+}
+
+function firstOf<T>(items: Iterable<T>, check: (item: T) => Finding | undefined) {
+  for (const item of items) {
+    const found = check(item);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}

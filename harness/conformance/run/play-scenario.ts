@@ -1,0 +1,84 @@
+/** Runs the scenarios of a model. Each gets the usual checks, and then its own assertion. */
+
+import { describeEvent } from '../../simulation/describe.ts';
+import type { Event } from '../../simulation/event.ts';
+import { ProgramError } from '../../simulation/program-error.ts';
+import { settle } from '../../simulation/settle.ts';
+import { callModel, ModelError } from '../mapping/dictionary.ts';
+import type { Finding } from '../mapping/finding.ts';
+import type { Session } from '../mapping/session.ts';
+import type { Model } from '../model/model.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { type Checks, type OpenRun, type Run, startRun } from './run.ts';
+
+export type Failing = Run & { readonly found: Finding };
+
+/** The first scenario that fails. */
+export function failingScenario(
+  session: Session,
+  checks: Checks,
+  scenarios: Iterable<Scenario> = [],
+  onRun?: (run: Run) => void,
+): Failing | undefined {
+  for (const scenario of scenarios) {
+    const run = startRun(session, checks);
+    const impossible = problemIn(() => play(run, scenario.events));
+    const finished = run.finish(false);
+    onRun?.(finished);
+    if (finished.found !== undefined) return { ...finished, found: finished.found };
+    const problem =
+      impossible ?? problemIn(() => callModel('its assertion', () => scenario.wrong(finished)));
+    if (problem === undefined) continue;
+    const { name } = scenario;
+    return {
+      ...finished,
+      found: { kind: 'scenario', name, class: `scenario|${name}`, ...problem },
+    };
+  }
+  return undefined;
+}
+
+/** Yields the run of each scenario, passing or not, for callers that record what the code executes. */
+export function* scenarioRuns(
+  session: Session,
+  checks: Checks,
+  { scenarios = [] }: Pick<Model, 'scenarios'>,
+): Generator<Run> {
+  for (const { events } of scenarios) {
+    const run = startRun(session, checks);
+    play(run, events);
+    yield run.finish(false);
+  }
+}
+
+/** An error of the code or the model fails the scenario. Any other is a bug in the harness. */
+function problemIn(
+  part: () => string | undefined,
+): { readonly message: string; readonly hasThrown?: true } | undefined {
+  try {
+    const message = part();
+    return message === undefined ? undefined : { message };
+  } catch (error) {
+    if (error instanceof ProgramError) return { message: error.message };
+    if (error instanceof ModelError) return { message: error.message, hasThrown: true };
+    throw error;
+  }
+}
+
+const settlingMax = 1_000;
+
+function play(run: OpenRun, events: Scenario['events']): string | undefined {
+  for (const event of events) {
+    const isSettling = event === 'settle';
+    for (const one of happening(run, event)) {
+      if (run.found !== undefined) return undefined;
+      if (!run.take(one, 'scripted') && !isSettling) return `${describeEvent(one)} is not enabled`;
+    }
+  }
+  return undefined;
+}
+
+function happening({ world }: OpenRun, event: Scenario['events'][number]): readonly Event[] {
+  if (event === 'settle') return settle(world, { eventsMax: settlingMax }).events;
+  return typeof event === 'function' ? callModel('a move', () => event(world)) : [event];
+}

@@ -1,0 +1,90 @@
+/** Checks timed properties in the histories that run on a clock. */
+import type { NodeId } from '../../../impl/protocol.ts';
+import type { Applied } from '../../simulation/apply.ts';
+import { isPaused } from '../../simulation/clock.ts';
+import type { EventType } from '../../simulation/event.ts';
+import { linkBetween } from '../../simulation/link.ts';
+import type { World } from '../../simulation/world.ts';
+import { callModel } from '../mapping/dictionary.ts';
+import { type Finding, violatedProperty } from '../mapping/finding.ts';
+import type { TimedObserver, TimedProperty, TimedStep } from '../model/timed/timed-property.ts';
+import { type CopyTimes, copyTimes } from './copy-times.ts';
+import type { StartMonitor } from './monitor.ts';
+
+export function timedMonitors(properties: readonly TimedProperty[]): readonly StartMonitor[] {
+  if (properties.length === 0) return [];
+  const start: StartMonitor = () => {
+    const run = new ObservedRun(properties);
+    return (step) => callModel('a timed property', () => run.take(step));
+  };
+  return [start];
+}
+
+/** Events that name a node, but that the node does not notice. */
+const unnoticed: ReadonlySet<EventType> = new Set(['drop', 'duplicate', 'rot', 'rollBack']);
+
+/** Feeds the steps of one run to an observer of each property. A run without a clock is not observed. */
+export class ObservedRun {
+  /** In the order of the properties. Empty until the clock has started. */
+  observers: readonly TimedObserver[] = [];
+  readonly #properties: readonly TimedProperty[];
+  #sent: CopyTimes = new Map();
+
+  constructor(properties: readonly TimedProperty[]) {
+    this.#properties = properties;
+  }
+
+  take(step: Applied): Finding | undefined {
+    const { event, before, after } = step;
+    if (after.clock === undefined) return undefined;
+    const { now } = after.clock;
+    if (before.clock === undefined) this.#start(after);
+    if (before.clock === undefined || before.network.inFlight !== after.network.inFlight)
+      this.#sent = copyTimes(this.#sent, after.network.inFlight, () => now);
+    const disturbances = this.#disturbances(step, now - after.clock.delay);
+    const isStep = step.node !== '' && !unnoticed.has(event.type);
+    let found: Finding | undefined;
+    for (const [index, observer] of this.observers.entries()) {
+      for (const nodes of disturbances) observer.disturbed?.(now, nodes);
+      let problem: string | undefined;
+      if (event.type === 'elapse') problem = observer.advance(now);
+      else if (isStep) problem = observer.step(nodeStep(step, now));
+      if (problem === undefined) continue;
+      const { name } = this.#properties[index] as TimedProperty;
+      found ??= violatedProperty(name, `timed property "${name}" is violated: ${problem}`);
+    }
+    return found;
+  }
+
+  #start({ nodes }: World): void {
+    const states = new Map<NodeId, unknown>();
+    for (const [node, { state }] of nodes) states.set(node, state);
+    this.observers = this.#properties.map(({ observe }) =>
+      observe(states, { reportsDisturbances: true }),
+    );
+  }
+
+  /** The nodes of each disturbance during the step. A message that was sent before `lateBefore` is late. */
+  #disturbances(
+    { event, before, after, lost }: Applied,
+    lateBefore: number,
+  ): readonly (readonly NodeId[])[] {
+    const missed = event.type === 'drop' ? [event.message] : [...lost];
+    for (const [message, [sent = lateBefore]] of this.#sent)
+      if (sent < lateBefore) missed.push(message);
+    const all = missed.map(({ source, dest }) => [source, dest]);
+    const { blocked } = before.network;
+    for (const [node, { up }] of after.nodes) {
+      if (!up || isPaused(before, node)) all.push([node]);
+      if (blocked.size === 0) continue;
+      for (const dest of after.nodes.keys())
+        if (blocked.has(linkBetween(node, dest))) all.push([node, dest]);
+    }
+    return all;
+  }
+}
+
+function nodeStep({ node, event, effects, before, after }: Applied, at: number): TimedStep {
+  const [was, is] = [before.nodes.get(node)?.state, after.nodes.get(node)?.state];
+  return { at, node, event, effects, before: was, after: is };
+}

@@ -1,0 +1,119 @@
+/**
+ * The successors of one state under one line of a trace: steps of the logged actions, with the logged arguments, that
+ * match the logged state. The spec fills in what the line leaves open.
+ */
+
+import { allowedSuccessors, isAllowed } from '../../conformance/mapping/allowed-steps.ts';
+import type { Spec, State } from '../../tla/spec.ts';
+import type { Value } from '../../tla/values/value.ts';
+import { agrees, withLogged } from './logged.ts';
+import type { LoggedAction, Trace, TraceEvent } from './trace.ts';
+
+export function unknownArguments(spec: Spec, name: string): readonly undefined[] {
+  return Array.from(spec.actions.get(name)?.parameters ?? [], () => undefined);
+}
+
+/** An action with the arguments of the trace, or the spec's own where the trace has none. */
+export interface TakenAction {
+  readonly name: string;
+  readonly args: readonly Value[];
+}
+
+export interface Taken {
+  readonly state: State;
+  /** Empty: a stutter. */
+  readonly by: readonly TakenAction[];
+  /** The states between the actions, if there are several. */
+  readonly via?: readonly State[];
+}
+
+/** Every state that the event can lead to from `before`, consistent with the trace. */
+export function stepsOf(
+  spec: Spec,
+  trace: Trace,
+  event: TraceEvent,
+  before: State,
+): readonly Taken[] {
+  if (!agrees(event.before, before, before)) return [];
+  const fits = fitting(trace, event, before);
+  const { actions } = event;
+  if (actions === undefined) {
+    const any = spec.successors(before).map(({ action, args, state }) => ({
+      state,
+      by: [{ name: action, args }],
+    }));
+    return [{ state: before, by: [] }, ...any].filter(({ state }) => fits(state));
+  }
+  const [first] = actions;
+  if (first === undefined) return fits(before) ? [{ state: before, by: [] }] : [];
+  const exact = exactAfter(trace, event, before);
+  let frontier: readonly Taken[] = [{ state: before, by: [] }];
+  for (const [index, action] of actions.entries()) {
+    const isLast = index === actions.length - 1;
+    frontier = frontier.flatMap((from) => {
+      const next = isLast
+        ? lastSteps(spec, action, from.state, exact, fits)
+        : take(spec, action, from.state);
+      return from.by.length === 0
+        ? next
+        : next.map(({ state, by }) => ({
+            state,
+            by: [...from.by, ...by],
+            via: [...(from.via ?? []), from.state],
+          }));
+    });
+  }
+  return frontier;
+}
+
+/** If the trace determines the next state, test that one step instead of generating all successors. */
+function lastSteps(
+  spec: Spec,
+  action: LoggedAction,
+  from: State,
+  exact: State | undefined | 'open',
+  fits: (state: State) => boolean,
+): readonly Taken[] {
+  if (exact === undefined) return [];
+  if (exact !== 'open' && isComplete(action.args)) {
+    const isStep = isAllowed(spec, action as TakenAction, from, exact);
+    return isStep ? [{ state: exact, by: [action as TakenAction] }] : [];
+  }
+  return take(spec, action, from).filter(({ state }) => fits(state));
+}
+
+export function take(spec: Spec, { name, args }: LoggedAction, from: State): readonly Taken[] {
+  if (isComplete(args)) {
+    const by = [{ name, args }];
+    return allowedSuccessors(spec, { name, args }, from).map((state) => ({ state, by }));
+  }
+  return spec.inferredSuccessors(name, args, from).map((found) => ({
+    state: found.state,
+    by: [{ name, args: found.args }],
+  }));
+}
+
+function isComplete(args: readonly (Value | undefined)[]): args is readonly Value[] {
+  return !args.includes(undefined);
+}
+
+/** The next state, if the trace determines it: unmentioned state is unchanged, and no variable is hidden. */
+export function exactAfter(
+  trace: Trace,
+  event: TraceEvent,
+  before: State,
+): State | undefined | 'open' {
+  if (trace.header.unmentioned !== 'unchanged' || trace.hidden.includes(true)) return 'open';
+  return withLogged(event.after, before);
+}
+
+/** A predicate for the states that match the trace after the event. */
+function fitting(trace: Trace, event: TraceEvent, before: State): (after: State) => boolean {
+  if (trace.header.unmentioned !== 'unchanged')
+    return (after) => agrees(event.after, before, after);
+  const wanted = withLogged(event.after, before);
+  if (wanted === undefined) return () => false;
+  return (after) =>
+    agrees(event.after, before, after) &&
+    after.every((value, i) => value === wanted[i] || trace.hidden[i] === true);
+}

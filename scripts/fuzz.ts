@@ -10,7 +10,7 @@ import { fuzzLines } from './fuzz/fuzz-report.ts';
 import { FuzzWorkers } from './fuzz/fuzz-workers.ts';
 import { locateModel } from './models/located-model.ts';
 import { briefLines, detailsHint, type FailureFlags } from './verify/failure-output.ts';
-import { reproduceFuzz } from './verify/reproduce.ts';
+import { reproducePart } from './verify/reproduce.ts';
 
 export interface FuzzCommandOptions extends FailureFlags {
   readonly seconds?: number;
@@ -43,7 +43,12 @@ export async function fuzz(name: string, options: FuzzCommandOptions): Promise<n
     return exitCode;
   }
   for (const line of resultLines(result, options)) print(line);
-  const again = reproduceFuzz(name, result, { seconds, events, jobs, corpus: options.corpus });
+  const again = reproducePart('fuzz', name, result, {
+    seconds,
+    events,
+    jobs,
+    corpus: options.corpus,
+  });
   if (again !== undefined) print(again);
   return exitCode;
 }

@@ -10,7 +10,7 @@ import { locateModel } from './models/located-model.ts';
 import { recorderOf } from './models/recorded-file.ts';
 import { runAlone } from './verify/part-command.ts';
 import { mutantTable, partLines } from './verify/protocol-report.ts';
-import { reproduceMutants } from './verify/reproduce.ts';
+import { reproducePart } from './verify/reproduce.ts';
 
 export interface MutantsCommandOptions {
   readonly seed?: number;
@@ -37,7 +37,7 @@ export async function mutants(name: string, options: MutantsCommandOptions): Pro
   print();
   for (const text of partLines('mutants', result)) print(text);
   print(bracket(result.verdict));
-  const again = reproduceMutants(name, result, seed);
+  const again = reproducePart('mutants', name, result, { seed });
   if (again !== undefined) print(again);
   return exitCode;
 }

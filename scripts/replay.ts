@@ -3,10 +3,11 @@
  * one event list.
  */
 
+import { replayEvents, sceneOfEvents } from '../harness/conformance/checks/replay.ts';
 import { lacksClock, startClock } from '../harness/conformance/model/timed/clock-scope.ts';
 import { mermaid } from '../harness/conformance/report/mermaid.ts';
 import { spaceTime } from '../harness/conformance/report/space-time.ts';
-import type { Failure, Verdict } from '../harness/conformance/result/result.ts';
+import type { Verdict } from '../harness/conformance/result/result.ts';
 import type { Scene } from '../harness/conformance/result/scene.ts';
 import { type LeftOut, leftOut } from '../harness/conformance/run/left-out-events.ts';
 import { variationLines } from '../harness/conformance/run/variation.ts';
@@ -29,9 +30,8 @@ import {
   shrinkSecondsOf,
 } from './verify/failure-output.ts';
 import { runAlone } from './verify/part-command.ts';
-import { recordTrace, runEvents, runScene } from './verify/parts.ts';
+import { recordTrace, withSpec } from './verify/parts.ts';
 import { printPart } from './verify/protocol-report.ts';
-import { reproduceReplay } from './verify/reproduce.ts';
 
 export interface ReplayCommandOptions extends FailureFlags {
   readonly histories?: number;
@@ -51,7 +51,7 @@ export interface ReplayCommandOptions extends FailureFlags {
 
 /** Returns the exit code. */
 export async function replay(name: string, options: ReplayCommandOptions): Promise<number> {
-  const { histories, seed, twice, json, coverage, details, shrink } = options;
+  const { histories, seed, twice, json, coverage, shrink } = options;
   // `shrink` is true unless `--no-shrink` is given.
   refuseIgnored(
     { ...options, shrink: shrink === false ? false : undefined },
@@ -76,12 +76,10 @@ export async function replay(name: string, options: ReplayCommandOptions): Promi
   );
   const scene = result.failure?.scene ?? result.sample;
   if (options.diagram !== undefined && scene !== undefined) draw(scene, options.diagram);
-  const exitCode = exitCodeOf(result.verdict);
-  if (json === true) printJson({ ...result, exitCode });
-  else if (options.mermaid === true && scene !== undefined) printMermaid(scene);
-  else printPart('replay', result, { again: reproduceReplay(name, result, histories), details });
+  if (options.mermaid === true && scene !== undefined) printMermaid(scene);
+  else printPart('replay', name, result, options);
   if (options.open === true) await stepThrough(name, result.failure);
-  return exitCode;
+  return exitCodeOf(result.verdict);
 }
 
 /** The study site's code is loaded only on demand. */
@@ -117,13 +115,14 @@ async function replayList(
 ): Promise<number> {
   const { model, failureOfWholeList, run, older } = await openList(await locateModel(name), stored);
   const { events } = run;
-  const failure: Failure | undefined = await runEvents(
-    model,
-    events,
-    investigationOf(shrinkSecondsOf(options)),
+  const investigation = investigationOf(shrinkSecondsOf(options));
+  const failure = await withSpec(model, (spec, report) =>
+    replayEvents(model, spec, events, { ...report, investigation }),
   );
   if (diagram !== undefined || options.mermaid === true) {
-    const scene = failure?.scene ?? (await runScene(model, events));
+    const scene =
+      failure?.scene ??
+      (await withSpec(model, (spec, report) => sceneOfEvents(model, spec, events, report)));
     if (diagram !== undefined) draw(scene, diagram);
     if (options.mermaid === true) printMermaid(scene);
   }

@@ -3,12 +3,9 @@
 import type { SoakOptions } from '../harness/conformance/checks/soak.ts';
 import { costTolerances } from '../harness/conformance/model/recorded.ts';
 import type { SoakResult } from '../harness/conformance/result/soak-result.ts';
-import { exitCodeOf } from './command/exit-codes.ts';
-import { printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
 import { locateModel } from './models/located-model.ts';
 import { recorderOf } from './models/recorded-file.ts';
-import { reproduceSoak } from './soak/soak-report.ts';
 import type { FailureFlags } from './verify/failure-output.ts';
 import { runAlone } from './verify/part-command.ts';
 import { printPart } from './verify/protocol-report.ts';
@@ -29,16 +26,10 @@ function costsOf({ bounds }: SoakResult): Record<string, number> {
 
 /** Returns the exit code. */
 export async function soak(name: string, options: Options): Promise<number> {
-  const { seed, runs, run, scale, json, details, update } = options;
+  const { seed, runs, run, scale, json, update } = options;
   const record = update === true ? recorderOf(await locateModel(name)) : undefined;
   const line = progressUnless(json, `soak ${name}`);
   const result = await runAlone('soak', name, { seed, runs, run, scale, update }, line, options);
   if (result.verdict === 'ok') record?.({ costs: costsOf(result) });
-  const exitCode = exitCodeOf(result.verdict);
-  if (json === true) {
-    printJson({ ...result, exitCode });
-    return exitCode;
-  }
-  printPart('soak', result, { again: reproduceSoak(name, result), details });
-  return exitCode;
+  return printPart('soak', name, result, options);
 }

@@ -10,9 +10,9 @@ import { exitCodeOf } from '../command/exit-codes.ts';
 import { bracket, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
 import { runInParallel } from '../verify/part-command.ts';
-import { reproduceFailure } from '../verify/reproduce.ts';
+import { lockstep, reproduceFailure } from '../verify/reproduce.ts';
 import { sharesFor } from '../verify/shares.ts';
-import { automaticLines, isSurvivor, mutantLine, reproduceAutomatic } from './automatic-report.ts';
+import { automaticLines, isSurvivor, mutantLine } from './automatic-report.ts';
 
 export interface AutomaticCommandOptions {
   readonly seed?: number;
@@ -56,6 +56,6 @@ export async function automaticMutants(
   const [survivor] = result.mutants.filter(isSurvivor);
   if (result.failure !== undefined) print(reproduceFailure(name, result.failure));
   else if (survivor !== undefined && only === undefined)
-    print(reproduceAutomatic(name, survivor.key, seed));
+    print(lockstep(['mutants', name], { automatic: true, seed, only: survivor.key }));
   return exitCode;
 }

@@ -1,7 +1,6 @@
-/** The text report of a soak, and the command that reproduces its failure. */
-import { gravestFirst } from '../../harness/conformance/report/brief.ts';
+/** The text report of a soak. */
 import type { SoakBoundResult, SoakResult } from '../../harness/conformance/result/soak-result.ts';
-import { colors, command, count, duration, inLines, plain, plural } from '../command/output.ts';
+import { colors, count, duration, inLines, plain, plural } from '../command/output.ts';
 
 /** `margin`: the indentation that the caller adds. */
 export function soakLines(result: SoakResult, margin: number): readonly string[] {
@@ -40,23 +39,4 @@ function boundLine(bound: SoakBoundResult, width: number): string {
     'not measured': `at most ${limit}, not measured`,
   };
   return `${name.padEnd(width)} ${String(measured).padStart(7)}  ${remarks[status]}`;
-}
-
-/** The command that repeats the run of the gravest failure, or the whole soak if it is vacuous or unknown. */
-export function reproduceSoak(name: string, result: SoakResult | undefined): string | undefined {
-  if (result === undefined || result.verdict === 'ok') return undefined;
-  const { runs } = result;
-  const run = gravestFirst(result)[0]?.run ?? result.run;
-  const which = run === undefined ? ['--runs', `${runs}`] : ['--run', `${run}`];
-  return soakCommand(name, result, which);
-}
-
-/** `which`: the options that select the runs. */
-export function soakCommand(
-  name: string,
-  { seed, scale }: Pick<SoakResult, 'seed' | 'scale'>,
-  which: readonly string[],
-): string {
-  const length = scale === 1 ? [] : ['--scale', `${scale}`];
-  return command('npx', 'lockstep', 'soak', name, '--seed', `${seed}`, ...which, ...length);
 }

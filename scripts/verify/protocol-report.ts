@@ -9,13 +9,14 @@ import { outdatedPatches, strictly, survives } from '../../harness/conformance/m
 import { scopeWords } from '../../harness/conformance/refine/scope-words.ts';
 import { depthLines } from '../../harness/conformance/replay/depth.ts';
 import { timedLines } from '../../harness/conformance/replay/timed-evidence.ts';
+import { furtherFailure } from '../../harness/conformance/report/brief.ts';
 import {
   failuresOf,
-  furtherFailure,
   type PartFailure,
-} from '../../harness/conformance/report/brief.ts';
-import { verdictOfChecks } from '../../harness/conformance/result/expectation.ts';
-import type { FuzzResult } from '../../harness/conformance/result/fuzz-result.ts';
+  secondsOf,
+  verdictOfPart,
+} from '../../harness/conformance/report/findings.ts';
+import { survivingSides } from '../../harness/conformance/report/part-table.ts';
 import type {
   MutantResult,
   MutantsResult,
@@ -28,9 +29,14 @@ import type {
   ReplayResult,
   UntakenEdge,
 } from '../../harness/conformance/result/result.ts';
-import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
+import {
+  allParts,
+  type Part,
+  type PartResult,
+  type ProtocolResult,
+} from '../../harness/conformance/result/verify-result.ts';
 import { describeEvent } from '../../harness/simulation/describe.ts';
-import type { Part } from '../../harness/verify.ts';
+import { exitCodeOf } from '../command/exit-codes.ts';
 import {
   bracket,
   colors,
@@ -42,33 +48,24 @@ import {
   plain,
   plural,
   print,
+  printJson,
   table,
 } from '../command/output.ts';
 import { fuzzLines } from '../fuzz/fuzz-report.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';
 import { soakLines } from '../soak/soak-report.ts';
 import { checkLines, failedCheckLines } from './check-report.ts';
-import { briefLines, detailsHint } from './failure-output.ts';
-import { edgesOf, secondsOf } from './protocol-table.ts';
+import { briefLines, detailsHint, type FailureFlags } from './failure-output.ts';
+import { edgesOf } from './protocol-table.ts';
+import { reproducePart } from './reproduce.ts';
 import { uncheckedLines } from './unchecked-report.ts';
-
-const parts: readonly Part[] = [
-  'check',
-  'replay',
-  'fuzz',
-  'refine',
-  'drive',
-  'soak',
-  'mutants',
-  'unchecked',
-];
 
 /**
  * The summary line, followed by the parts that failed or have remarks. Of several failures, the first gets a brief
  * report and the others one line each. `showsAll` includes every part in full.
  */
 export function protocolLines(result: ProtocolResult, showsAll: boolean): readonly string[] {
-  const shown = parts.filter(
+  const shown = allParts.filter(
     (part) => !result.omitted?.includes(part) && (showsAll || isNotable(part, result)),
   );
   const failures = showsAll ? [] : failuresOf(result);
@@ -102,12 +99,18 @@ function foldedLines([first, ...others]: readonly PartFailure[]): readonly strin
   ];
 }
 
-/** The end of a command that runs one part: its result, the verdict, and the command that reproduces a failure. */
-export function printPart<P extends PartFailure['part']>(
+/** Ends a command that runs one part: prints its result, the verdict and the command that repeats it. Returns the exit code. */
+export function printPart<P extends Exclude<PartFailure['part'], 'check'>>(
   part: P,
-  result: NonNullable<ProtocolResult[P]>,
-  { again, details }: { readonly again: string | undefined; readonly details: boolean | undefined },
-): void {
+  name: string,
+  result: PartResult<P>,
+  { json, details, histories }: FailureFlags & { readonly histories?: number },
+): number {
+  const exitCode = exitCodeOf(result.verdict);
+  if (json === true) {
+    printJson({ ...result, exitCode });
+    return exitCode;
+  }
   const failures = details === true ? [] : failuresOf({ [part]: result });
   const verdict = bracket(result.verdict);
   for (const text of failures.length === 0 ? partLines(part, result) : foldedLines(failures))
@@ -115,7 +118,9 @@ export function printPart<P extends PartFailure['part']>(
   print(
     failures.length === 0 ? verdict : `${verdict}  ${duration(result.seconds)}  ${detailsHint}`,
   );
+  const again = reproducePart(part, name, result, { histories });
   if (again !== undefined) print(again);
+  return exitCode;
 }
 
 function cachedNote({ kept = {}, mutants }: ProtocolResult): string {
@@ -129,22 +134,16 @@ function cachedNote({ kept = {}, mutants }: ProtocolResult): string {
 }
 
 function isNotable(part: Part, result: ProtocolResult): boolean {
-  if (part === 'check') return verdictOfChecks(result.check) !== 'ok';
-  if (part === 'unchecked') return false;
   const { warnings, messageWarnings } = result.replay.depth ?? {};
   if (part === 'replay' && (warnings ?? messageWarnings) !== undefined) return true;
   if (part === 'refine' && result.refine.remarks !== undefined) return true;
-  if (part === 'mutants' && result.mutants.skipped) return false;
-  if (part === 'mutants' && strictly(result.mutants).verdict !== 'ok') return true;
-  return (result[part]?.verdict ?? 'ok') !== 'ok';
+  const own = part === 'mutants' ? strictly(result.mutants) : result[part];
+  return own !== undefined && verdictOfPart(own) !== 'ok';
 }
 
 /** The lines of one part; the first one begins with its name. */
-export function partLines<P extends Part>(
-  part: P,
-  result: NonNullable<ProtocolResult[P]>,
-): readonly string[] {
-  return labelled(part, linesOf(part, result as never));
+export function partLines<P extends Part>(part: P, result: PartResult<P>): readonly string[] {
+  return labelled(part, views[part](result, margin));
 }
 
 function labelled(part: Part, lines: readonly string[]): readonly string[] {
@@ -155,26 +154,18 @@ function labelled(part: Part, lines: readonly string[]): readonly string[] {
 /** The indentation of a part's lines. */
 const margin = 11;
 
-function linesOf(part: Part, result: never): readonly string[] {
-  switch (part) {
-    case 'check':
-      return checkLines(result, margin);
-    case 'replay':
-      return replayLines(result);
-    case 'fuzz':
-      return [...fuzzLines(result, margin), ...failureLines((result as FuzzResult).failure)];
-    case 'refine':
-      return refineLines(result);
-    case 'drive':
-      return driveLines(result);
-    case 'soak':
-      return soakLines(result, margin);
-    case 'mutants':
-      return mutantLines(result);
-    case 'unchecked':
-      return uncheckedLines(result, margin);
-  }
-}
+const views: {
+  readonly [P in Part]: (result: PartResult<P>, margin: number) => readonly string[];
+} = {
+  check: checkLines,
+  replay: replayLines,
+  fuzz: (result) => [...fuzzLines(result, margin), ...failureLines(result.failure)],
+  refine: refineLines,
+  drive: driveLines,
+  soak: soakLines,
+  mutants: mutantLines,
+  unchecked: uncheckedLines,
+};
 
 function replayLines(result: ReplayResult): readonly string[] {
   const faults = Object.entries(result.faults).map(
@@ -194,8 +185,7 @@ function replayLines(result: ReplayResult): readonly string[] {
     ...depthLines(result.depth, true).map(plain),
     ...timedLines(result.timed).map(plain),
     ...coverageLines(result),
-    ...result.shortfalls.map((shortfall) => colors.magenta(plain(shortfall))),
-    ...failureLines(result.failure),
+    ...endLines(result),
   ];
 }
 
@@ -232,7 +222,7 @@ function refineLines(result: RefineResult): readonly string[] {
     ...(result.verdict === 'unknown' ? stateLimitAdvice : []),
     ...(result.remarks ?? []).map((remark) => colors.yellow(plain(remark))),
     ...result.missing.flatMap(missingLines),
-    ...failureLines(result.failure),
+    ...endLines(result),
   ];
 }
 
@@ -249,7 +239,7 @@ const stateLimitAdvice = [
   '  and any unbounded counter in the code.',
 ];
 
-function driveLines({ cover, walks, seconds, failure }: DriveResult): readonly string[] {
+function driveLines({ cover, walks, seconds, ...rest }: DriveResult): readonly string[] {
   const covered =
     cover === undefined
       ? []
@@ -278,7 +268,7 @@ function driveLines({ cover, walks, seconds, failure }: DriveResult): readonly s
     ...walks.never.map((edge) =>
       colors.yellow(plain(`never taken in a walk: ${untakenLine(edge)}`)),
     ),
-    ...failureLines(failure),
+    ...endLines(rest),
   ];
 }
 
@@ -319,16 +309,8 @@ function mutantLines(result: MutantsResult): readonly string[] {
   ];
 }
 
-function survivorLine({ name, code, spec }: MutantResult): string {
-  const sides = [
-    ...(code?.killed === false ? [`code${because(code.error)}`] : []),
-    ...(spec?.killed === false ? [`${spec.config}${because(spec.error)}`] : []),
-  ];
-  return colors.magenta(plain(`survives: ${name} (${sides.join(', ')})`));
-}
-
-function because(error: string | undefined): string {
-  return error === undefined ? '' : `: ${error}`;
+function survivorLine(mutant: MutantResult): string {
+  return colors.magenta(plain(`survives: ${mutant.name} (${survivingSides(mutant)})`));
 }
 
 /**
@@ -356,7 +338,14 @@ export function mutantTable(mutants: readonly MutantResult[]): string {
 
 function killer(side: { killed: boolean; killedBy?: string; error?: string }): string {
   if (side.killed) return plain(side.killedBy ?? 'killed');
-  return colors.magenta(plain(`survives${because(side.error)}`));
+  return colors.magenta(plain(side.error === undefined ? 'survives' : `survives: ${side.error}`));
+}
+
+function endLines({
+  shortfalls = [],
+  failure,
+}: Partial<Pick<ReplayResult, 'shortfalls' | 'failure'>>): readonly string[] {
+  return [...shortfalls.map((text) => colors.magenta(plain(text))), ...failureLines(failure)];
 }
 
 function failureLines(failure: Failure | undefined): readonly string[] {

@@ -1,5 +1,6 @@
 /** All protocols side by side, from result types only: the table at the end of `verify`, and its slowest parts. */
 import { byTopic } from '../../harness/conformance/report/by-topic.ts';
+import { outcomesOf, secondsOf } from '../../harness/conformance/report/findings.ts';
 import type { RefineResult } from '../../harness/conformance/result/result.ts';
 import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
 import { bracket, colors, count, duration, fraction, plain, table } from '../command/output.ts';
@@ -66,28 +67,10 @@ export function edgesOf({ realised: covered, excused: waivedEdges, edges }: Refi
   return `${fraction(covered, edges)}${waived}`;
 }
 
-export function secondsOf(result: ProtocolResult): number {
-  return secondsOfParts(result).reduce((sum, [, seconds]) => sum + seconds, 0);
-}
-
-function secondsOfParts({ check, replay, fuzz, refine, drive, soak, mutants }: ProtocolResult) {
-  const checks = check.reduce((sum, { seconds }) => sum + seconds, 0);
-  const parts = {
-    replay,
-    ...(fuzz && { fuzz }),
-    refine,
-    ...(drive && { drive }),
-    ...(soak && { soak }),
-    mutants,
-  };
-  const others = Object.entries(parts).map(([part, { seconds }]) => [part, seconds] as const);
-  return [['check', checks] as const, ...others];
-}
-
 /** The slowest parts of all protocols, each with its amount of work and its budget. */
 export function slowestParts(protocols: readonly ProtocolResult[], most: number): string {
   const parts = protocols.flatMap((result) =>
-    secondsOfParts(result).map(([part, seconds]) => ({ result, part, seconds })),
+    outcomesOf(result).map(({ part, seconds }) => ({ result, part, seconds })),
   );
   const slowest = parts.sort((one, other) => other.seconds - one.seconds).slice(0, most);
   return table(

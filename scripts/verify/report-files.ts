@@ -5,6 +5,7 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { failuresOf } from '../../harness/conformance/report/findings.ts';
 import { junit } from '../../harness/conformance/report/junit.ts';
 import { mermaid } from '../../harness/conformance/report/mermaid.ts';
 import { reportPage } from '../../harness/conformance/report/page.ts';
@@ -14,10 +15,9 @@ import type {
   ProtocolResult,
   VerifyResult,
 } from '../../harness/conformance/result/verify-result.ts';
-import { command, plain } from '../command/output.ts';
+import { plain } from '../command/output.ts';
 import { fileNameOf } from '../replay/failure-file.ts';
 import { outFolder, shortPath, version } from '../repository.ts';
-import { reproduceSoak } from '../soak/soak-report.ts';
 import { placeInModel } from './model-locations.ts';
 import { type Links, linksOf } from './report-links.ts';
 import { reproduce } from './reproduce.ts';
@@ -32,14 +32,14 @@ interface Names {
 /** Returns the path of the page, or undefined where nothing could be written. */
 export function writeReport(
   result: VerifyResult,
-  words: readonly string[],
+  command: string,
   { named, stages }: Names,
   folder = outFolder('latest'),
 ): string | undefined {
   const links = new Map<string, Links>();
   const files = () => ({
     'verify.json': `${JSON.stringify(result, undefined, 2)}\n`,
-    ...drawn(result, words, { named, stages, links }),
+    ...drawn(result, command, { named, stages, links }),
   });
   try {
     for (const [name, word] of named) links.set(name, linksOf(name, word, folder));
@@ -54,28 +54,18 @@ export function writeReport(
   }
 }
 
-/** The command that reproduces a failure of the protocol, if it has one. `name`: the command-line argument. */
-export function reproduceProtocol(result: ProtocolResult, name = result.name): string | undefined {
-  if (result.verdict === 'ok') return undefined;
-  const ofSoak = reproduceSoak(name, result.soak);
-  // A soak that fails can make mutants survive, so it goes before them.
-  const mutants =
-    ofSoak === undefined ? result.mutants : { ...result.mutants, verdict: 'ok' as const };
-  return reproduce({ ...result, mutants }, name) ?? ofSoak;
-}
-
 function drawn(
   result: VerifyResult,
-  words: readonly string[],
+  command: string,
   { named, stages, links }: Names & { readonly links: ReadonlyMap<string, Links> },
 ): Readonly<Record<string, string>> {
   const again = result.protocols.flatMap((each) => {
-    const line = reproduceProtocol(each, named.get(each.name));
+    const line = reproduce(each, named.get(each.name));
     return line === undefined ? [] : [[each.name, line] as const];
   });
   const about = {
     date: new Date().toISOString().slice(0, 16).replace('T', ' '),
-    command: command('npx', 'lockstep', 'verify', ...words),
+    command,
     reproduce: new Map(again),
     stages,
     links,
@@ -88,10 +78,10 @@ function drawn(
   };
 }
 
-function diagramsOf({ name, replay, refine }: VerifyResult['protocols'][number]) {
-  return Object.entries({ replay, refine }).flatMap(([part, { failure }]) => {
-    if (failure?.scene === undefined) return [];
-    const file = join('failures', `${fileNameOf(name)}-${part}`);
+function diagramsOf(protocol: ProtocolResult) {
+  return failuresOf(protocol).flatMap(({ part, failure }) => {
+    if ('report' in failure || failure.scene === undefined) return [];
+    const file = join('failures', `${fileNameOf(protocol.name)}-${part}`);
     return [
       [`${file}.svg`, spaceTime(failure.scene).text],
       [`${file}.mmd`, mermaid(failure.scene)],

@@ -9,10 +9,10 @@ import { createModuleGraph } from '../../harness/conformance/mutants/module-grap
 import { briefReport } from '../../harness/conformance/report/brief.ts';
 import type { Failure } from '../../harness/conformance/result/result.ts';
 import { moduleHost } from '../../harness/files.ts';
+import { replayModel } from '../../harness/parts.ts';
 import { exitCodes } from '../../scripts/command/exit-codes.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
 import { root } from '../../scripts/repository.ts';
-import { runReplay } from '../../scripts/verify/parts.ts';
 import { lockstep } from './command.ts';
 import { OwnFolder } from './own-folder.ts';
 
@@ -45,7 +45,7 @@ test('the edit in the README causes the failure that it shows', async () => {
     'models/two-phase-commit/model.ts',
     new Map([[file, source.replace(from, to)]]),
   );
-  const { failure } = await runReplay({ ...located, ...(model as Model) }, {});
+  const { failure } = await replayModel({ ...located, ...(model as Model) }, located.project);
   // Which participant times out depends on the random histories.
   const normalised = (text: string) => text.replace(/rm\d/g, 'rm').replace(/(:\d+)+$/gm, '');
   const [, shown = ''] = /```text\n(.*?)\n```/s.exec(readme) ?? [];

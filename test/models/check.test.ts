@@ -3,12 +3,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Model, ModelConfig } from '../../harness/conformance/model/model.ts';
 import { locateConfig } from '../../harness/files.ts';
-import { checkModel, configsOf } from '../../harness/parts.ts';
+import { checkModel, checkOne, configsOf } from '../../harness/parts.ts';
 import { parseConfig } from '../../harness/tla/config/config.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
 import { readText, root, specFolder } from '../../scripts/repository.ts';
-import { runConfig } from '../../scripts/verify/parts.ts';
-import { reproduceCheck } from '../../scripts/verify/reproduce.ts';
 import { isWhole } from '../effort.ts';
 import { expectNothingToReproduce, models } from './models.ts';
 
@@ -43,8 +41,8 @@ for (const model of models)
     test.skipIf(isWhole).each(fewestOf(model))(
       '$file gives the recorded result',
       async (config) => {
-        const result = await runConfig(model, config);
-        expectNothingToReproduce('check', [result], reproduceCheck(model.name, [result]));
+        const result = await checkOne(model.project, config);
+        expectNothingToReproduce('check', [result], model.name);
       },
     );
   });

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { runDrive } from '../../scripts/verify/parts.ts';
-import { reproduceDrive } from '../../scripts/verify/reproduce.ts';
+import { driveModel } from '../../harness/parts.ts';
 import { isWhole } from '../effort.ts';
 import { expectNothingToReproduce, models } from './models.ts';
 
@@ -10,9 +9,10 @@ const stepsMin = 20;
 test.runIf(isWhole).each(models)(
   '$name: the code performs behaviours that the specification chooses',
   async (model) => {
-    const few = await runDrive(model, { walks: 3 });
-    const result = few.walks.taken > stepsMin ? few : await runDrive(model, { walks: 9 });
-    expectNothingToReproduce('drive', result, reproduceDrive(model.name, result));
+    const few = await driveModel(model, model.project, { walks: 3 });
+    const result =
+      few.walks.taken > stepsMin ? few : await driveModel(model, model.project, { walks: 9 });
+    expectNothingToReproduce('drive', result, model.name);
     const { asked, taken, edges } = result.walks;
     expect(taken).toBeGreaterThan(stepsMin);
     expect(taken).toBeLessThanOrEqual(asked);

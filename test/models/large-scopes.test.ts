@@ -1,7 +1,6 @@
 /** The large scopes of refinement, which have three peers or more faults. They take too long for every commit. */
 import { expect, test } from 'vitest';
-import { runRefine } from '../../scripts/verify/parts.ts';
-import { reproduceRefine } from '../../scripts/verify/reproduce.ts';
+import { refineModel } from '../../harness/parts.ts';
 import { isNightly } from '../effort.ts';
 import { expectNothingToReproduce, models } from './models.ts';
 
@@ -15,8 +14,8 @@ test.runIf(isNightly).for(scopes)(
   '$name: code and specification agree',
   { timeout: 1_200_000 },
   async ({ model, scope }) => {
-    const result = await runRefine({ ...model, refine: scope, refineAlso: [] }, {});
-    expectNothingToReproduce('refine', result, reproduceRefine(model.name, result));
+    const result = await refineModel({ ...model, refine: scope, refineAlso: [] }, model.project);
+    expectNothingToReproduce('refine', result, model.name);
     expect(result.steps).toBeGreaterThan(0);
   },
 );

@@ -3,10 +3,10 @@
  * same way. Nothing here knows one by name.
  */
 import { expect } from 'vitest';
-import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
-import type { Part } from '../../harness/verify.ts';
+import type { CheckingPart, PartResult } from '../../harness/conformance/result/verify-result.ts';
 import { type LocatedModel, locateModel } from '../../scripts/models/located-model.ts';
 import { partLines } from '../../scripts/verify/protocol-report.ts';
+import { reproducePart } from '../../scripts/verify/reproduce.ts';
 import { selectedProtocols } from '../selected-protocols.ts';
 
 export const models: readonly LocatedModel[] = await Promise.all(
@@ -14,11 +14,12 @@ export const models: readonly LocatedModel[] = await Promise.all(
 );
 
 /** A part is as it must be when there is nothing to reproduce; else the whole story is the message. */
-export function expectNothingToReproduce<P extends Part>(
+export function expectNothingToReproduce<P extends CheckingPart>(
   part: P,
-  result: NonNullable<ProtocolResult[P]>,
-  again: string | undefined,
+  result: PartResult<P>,
+  name: string,
 ): void {
+  const again = reproducePart(part, name, result);
   const story = again === undefined ? [] : [...partLines(part, result), again];
   expect(again, story.join('\n')).toBe(undefined);
 }

@@ -4,17 +4,16 @@ import { typeErrors } from '../../harness/conformance/mutants/automatic/type-che
 import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
 import { strictly } from '../../harness/conformance/mutants/outdated.ts';
 import { applyPatches, loadCompiler } from '../../harness/conformance/mutants/patch.ts';
+import { mutateModel } from '../../harness/parts.ts';
 import { readText, root } from '../../scripts/repository.ts';
-import { runMutants } from '../../scripts/verify/parts.ts';
-import { reproduceMutants } from '../../scripts/verify/reproduce.ts';
 import { isWhole } from '../effort.ts';
 import { expectNothingToReproduce, models } from './models.ts';
 
 const read = (file: string) => readText(join(root, file));
 
 test.runIf(isWhole).each(models)('$name: every planted bug is noticed', async (model) => {
-  const result = strictly(await runMutants(model, {}));
-  expectNothingToReproduce('mutants', result, reproduceMutants(model.name, result));
+  const result = strictly(await mutateModel(model, model.project));
+  expectNothingToReproduce('mutants', result, model.name);
   expect(result.killed).toBe(result.total);
   expect(result.total).toBe(model.mutants.length);
 });

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { soakModel } from '../../harness/conformance/checks/soak.ts';
-import { reproduceSoak } from '../../scripts/soak/soak-report.ts';
 import { isWhole } from '../effort.ts';
 import { expectNothingToReproduce, models } from './models.ts';
 
@@ -9,7 +8,7 @@ for (const model of models)
     `${model.name}: the soak meets its bounds`,
     () => {
       const result = soakModel(model);
-      expectNothingToReproduce('soak', result, reproduceSoak(model.name, result));
+      expectNothingToReproduce('soak', result, model.name);
     },
   );
 

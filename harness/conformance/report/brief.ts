@@ -3,9 +3,9 @@
 import { clip, cut, paragraphs, summaryLines, summaryMax, wrap } from '../lib/text.ts';
 import { blameSentence } from '../result/blame.ts';
 import type { Failure } from '../result/result.ts';
-import type { SoakFailure, SoakResult } from '../result/soak-result.ts';
-import type { ProtocolResult } from '../result/verify-result.ts';
+import type { SoakFailure } from '../result/soak-result.ts';
 import { variationLines } from '../run/variation.ts';
+import type { PartFailure } from './findings.ts';
 
 const blameMax = 3;
 /** The limit for a report that has no outline. */
@@ -49,33 +49,6 @@ function briefSoakReport({ report }: SoakFailure): string {
     return own;
   });
   return paragraphs([head, ...clipped]);
-}
-
-export interface PartFailure {
-  readonly part: 'replay' | 'refine' | 'drive' | 'fuzz' | 'soak';
-  readonly failure: Failure | SoakFailure;
-}
-
-/** The failures of a verification's parts. Only the first is reported in full. */
-export function failuresOf(
-  result: Partial<Pick<ProtocolResult, PartFailure['part']>>,
-): readonly PartFailure[] {
-  const compared = (['replay', 'refine', 'drive', 'fuzz'] as const).flatMap((part) => {
-    const failure = result[part]?.failure;
-    return failure === undefined ? [] : [{ part, failure }];
-  });
-  const soaked = (result.soak === undefined ? [] : gravestFirst(result.soak)).map((failure) => ({
-    part: 'soak' as const,
-    failure,
-  }));
-  return [...compared, ...soaked];
-}
-
-/** A violated property comes before an exceeded bound, which is often only its symptom. */
-export function gravestFirst({ failures, bounds }: SoakResult): readonly SoakFailure[] {
-  const isBound = ({ name }: SoakFailure): number =>
-    Number(bounds.some((bound) => bound.name === name));
-  return failures.toSorted((a, b) => isBound(a) - isBound(b));
 }
 
 /** One line for the failure of a further part. */

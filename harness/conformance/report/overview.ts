@@ -3,7 +3,7 @@
  * hide both rows and sections. The verdict filter uses only CSS. The name filter needs a script, so its field appears
  * only if scripts run.
  */
-import type { RefineResult, Verdict } from '../result/result.ts';
+import { type RefineResult, type Verdict, verdicts } from '../result/result.ts';
 import type { ProtocolResult } from '../result/verify-result.ts';
 import { Markup, markup } from './markup.ts';
 
@@ -46,8 +46,6 @@ export function badge(verdict: Verdict): Markup {
 export function filtered({ name, topic = '', verdict }: ProtocolResult): Markup {
   return markup`data-verdict="${verdict}" data-words="${`${name} ${topic}`.toLowerCase()}"`;
 }
-
-const verdicts: readonly Verdict[] = ['violation', 'unknown', 'vacuous', 'ok'];
 
 function filters(protocols: readonly ProtocolResult[]): Markup {
   const choices = verdicts.flatMap((verdict) => {

@@ -8,8 +8,21 @@ import type { FuzzResult } from '../result/fuzz-result.ts';
 import type { AutomaticResult, MutantResult, MutantsResult } from '../result/mutants-result.ts';
 import type { CheckResult, DriveResult, RefineResult, ReplayResult } from '../result/result.ts';
 import type { SoakResult } from '../result/soak-result.ts';
+import type { CheckingPart, PartResult } from '../result/verify-result.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
+
+export const partViews: {
+  readonly [P in CheckingPart]: (result: PartResult<P>, isOpen: boolean) => Markup;
+} = {
+  check: checkPart,
+  replay: replayPart,
+  fuzz: fuzzPart,
+  refine: refinePart,
+  drive: drivePart,
+  soak: soakPart,
+  mutants: mutantsPart,
+};
 
 /** A collapsible part, with the summary that stays visible. */
 function part(
@@ -19,17 +32,16 @@ function part(
   return markup`<details class="part"${isOpen ? markup` open` : ''}><summary><h3>${name} <small>${words}</small></h3></summary>${inside}</details>`;
 }
 
-export function fuzzPart(result: FuzzResult, isOpen: boolean): Markup {
-  const { runs, checkedRuns, events, operations, states, shortfalls } = result;
+function fuzzPart(result: FuzzResult, isOpen: boolean): Markup {
+  const { runs, checkedRuns, events, operations, states } = result;
   return part(
     { name: 'fuzz', words: `a guided search of ${count(events)} events`, isOpen },
     markup`<p>${count(runs)} runs (${count(checkedRuns)} with every check), ${count(operations)} operations, ${count(states)} abstract states</p>`,
-    ...shortfalls.map((text) => markup`<p><strong>${text}</strong></p>`),
   );
 }
 
-export function soakPart(result: SoakResult, isOpen: boolean): Markup {
-  const { runs, successes, bounds, shortfalls, notChecked } = result;
+function soakPart(result: SoakResult, isOpen: boolean): Markup {
+  const { runs, successes, bounds, notChecked } = result;
   const words = `${count(successes)} successes in ${count(runs)} long runs under load and faults`;
   const rows = bounds.map(
     ({ name, status, measured, limit, reason }) =>
@@ -40,11 +52,10 @@ export function soakPart(result: SoakResult, isOpen: boolean): Markup {
     markup`<div class="scroll"><table><thead><tr><th>bound<th class="number">measured<th class="number">limit<th>status</tr></thead>
 <tbody>${rows}</tbody></table></div>`,
     ...notChecked.map((text) => markup`<p>Not checked: ${text}</p>`),
-    ...shortfalls.map((text) => markup`<p><strong>${text}</strong></p>`),
   );
 }
 
-export function checkPart(results: readonly CheckResult[], isOpen: boolean): Markup {
+function checkPart(results: readonly CheckResult[], isOpen: boolean): Markup {
   const words = `the specification, model-checked in ${results.length === 1 ? 'one configuration' : `${results.length} configurations`}`;
   return part(
     { name: 'check', words, isOpen },
@@ -81,8 +92,8 @@ ${more === undefined ? '' : markup`<details><summary>counterexample</summary>${f
 <td class="names">${properties.join(' ')}</tr>`;
 }
 
-export function replayPart(result: ReplayResult, isOpen: boolean): Markup {
-  const { histories, events, operations, outcomes, faults, actions, shortfalls, seed } = result;
+function replayPart(result: ReplayResult, isOpen: boolean): Markup {
+  const { histories, events, operations, outcomes, faults, actions, seed } = result;
   const kinds = Object.entries(faults).map(([name, { injected, bitten: effective }]) => ({
     name,
     value: effective,
@@ -95,7 +106,6 @@ export function replayPart(result: ReplayResult, isOpen: boolean): Markup {
   return part(
     { name: 'replay', words, isOpen },
     markup`
-${shortfalls.map((text) => markup`<p class="short">${text}</p>`)}
 <div class="columns"><div><h4>effective faults</h4>${bars(kinds)}</div><div><h4>actions of the specification that the code took</h4>${bars(taken)}</div></div>${coveragePart(result)}`,
   );
 }
@@ -156,33 +166,17 @@ function shares(all: readonly Share[]): Markup {
   )}</table>`;
 }
 
-export function refinePart(result: RefineResult, isOpen: boolean): Markup {
-  const {
-    worlds,
-    specStates,
-    steps,
-    explained,
-    edges,
-    realised: coveredEdges,
-    excused: waived,
-    missing,
-  } = result;
+function refinePart(result: RefineResult, isOpen: boolean): Markup {
+  const { worlds, specStates, steps, explained, edges, excused: waived, missing } = result;
   const { remarks = [] } = result;
   const words = `${count(worlds)} worlds of the code, ${count(specStates)} states of the specification`;
   return part(
     { name: 'refine', words, isOpen },
     markup`
-<table class="bars">${[
-      { name: 'steps of the code allowed', part: explained, whole: steps },
-      { name: 'edges of the specification covered', part: coveredEdges, whole: edges },
-    ].map(
-      ({
-        name,
-        part,
-        whole,
-      }) => markup`<tr><th>${name}<td><span class="bar" style="width:${whole === 0 ? '0' : ((100 * part) / whole).toFixed(2)}%"></span>
-<td class="number">${count(part)} of ${count(whole)}</tr>`,
-    )}</table>
+${shares([
+  { name: 'steps of the code allowed', part: explained, whole: steps },
+  { name: 'edges of the specification covered', part: result.realised, whole: edges },
+])}
 ${(result.scopes ?? [result]).map((scope) => markup`<p>${scope.config}: ${scopeWords(scope).join('; ')}</p>`)}
 ${waived === 0 ? '' : markup`<p>${count(waived)} of the edges are waived by the model.</p>`}
 ${remarks.map((remark) => markup`<p class="short">${remark}</p>`)}
@@ -190,7 +184,7 @@ ${missing.map(({ action, args, state, instead }) => markup`<p class="short">no s
   );
 }
 
-export function drivePart({ cover, walks }: DriveResult, isOpen: boolean): Markup {
+function drivePart({ cover, walks }: DriveResult, isOpen: boolean): Markup {
   const { asked, taken, operations, actions, never } = walks;
   const bar = Object.entries(actions).map(([name, tally]) => ({
     name,
@@ -211,7 +205,7 @@ ${missing.map(({ action, args, why, instead, state }) => markup`<p class="short"
   );
 }
 
-export function mutantsPart(
+function mutantsPart(
   { mutants, killed, total, automatic, skipped }: MutantsResult,
   isOpen: boolean,
 ): Markup {
@@ -226,11 +220,7 @@ export function mutantsPart(
 }
 
 /** The score for each operator, and the list of surviving and equivalent mutants. */
-function automaticPart({ mutants, generated, misjudged, seed, failure }: AutomaticResult): Markup {
-  const problems = [
-    ...(failure ? [`the unmutated code fails: ${failure.summary}`] : []),
-    ...misjudged,
-  ];
+function automaticPart({ mutants, generated, misjudged, seed }: AutomaticResult): Markup {
   const { noticed, of } = scoreOf(mutants);
   const operators = [...new Set(mutants.map(({ operator }) => operator))].sort();
   const rows = operators.map((name) => {
@@ -239,7 +229,7 @@ function automaticPart({ mutants, generated, misjudged, seed, failure }: Automat
   });
   const listed = mutants.filter(({ status }) => status === 'survived' || status === 'equivalent');
   return markup`<h3>automatic mutants <small>${noticed} of ${of} killed; ${count(mutants.length)} of ${count(generated.code + generated.spec)} tried, seed ${seed}</small></h3>
-${bars(rows)}${problems.map((text) => markup`<p class="short">${text}</p>`)}${
+${bars(rows)}${misjudged.map((text) => markup`<p class="short">${text}</p>`)}${
   listed.length === 0
     ? ''
     : markup`<div class="scroll"><table><thead><tr><th>location<th>change<th>status<th>reason</tr></thead><tbody>${listed.map(

@@ -6,24 +6,16 @@
 
 import { sentence } from '../lib/text.ts';
 import { noSpecificationRemark } from '../model/no-specification.ts';
-import { isAsExpected } from '../result/expectation.ts';
-import type { Failure, Verdict } from '../result/result.ts';
+import type { Failure } from '../result/result.ts';
 import type { SoakFailure } from '../result/soak-result.ts';
-import type { ProtocolResult, VerifyResult } from '../result/verify-result.ts';
-import { briefReport, causeOf, failuresOf, furtherFailure } from './brief.ts';
+import { checkingParts, type ProtocolResult, type VerifyResult } from '../result/verify-result.ts';
+import { briefReport, causeOf, furtherFailure } from './brief.ts';
 import { byTopic } from './by-topic.ts';
+import { fails, failuresOf, findingsOf, secondsOf } from './findings.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
 import { badge, filtered, filterScript, overview } from './overview.ts';
-import {
-  checkPart,
-  drivePart,
-  fuzzPart,
-  mutantsPart,
-  refinePart,
-  replayPart,
-  soakPart,
-} from './page-parts.ts';
+import { partViews } from './page-parts.ts';
 import { pageStyle } from './page-style.ts';
 import { spaceTime } from './space-time.ts';
 
@@ -57,24 +49,11 @@ export function reportPage(result: VerifyResult, about: PageAbout): string {
 <html lang="en"><head><meta charset="utf-8"><title>Lockstep: ${verdict}</title>
 <meta name="viewport" content="width=device-width, initial-scale=1"><style>${pageStyle}</style></head>
 <body><header><h1>Lockstep ${badge(verdict)}</h1>
-<p>${about.date} &#183; <code>${about.command}</code> &#183; ${seconds(protocols)}</p></header>
+<p>${about.date} &#183; <code>${about.command}</code> &#183; ${secondsOf(...protocols).toFixed(1)} s</p></header>
 <main>${overview(protocols)}${protocols.map((each, index) => section(each, about, { diagram: `p${index}`, isAlone: protocols.length === 1 }))}</main>
 ${filterScript}</body></html>
 `;
   return text.text;
-}
-
-function seconds(protocols: readonly ProtocolResult[]): string {
-  const parts = protocols.flatMap(({ check, replay, fuzz, refine, drive, soak, mutants }) => [
-    ...check,
-    replay,
-    refine,
-    ...(fuzz === undefined ? [] : [fuzz]),
-    ...(drive === undefined ? [] : [drive]),
-    ...(soak === undefined ? [] : [soak]),
-    mutants,
-  ]);
-  return `${parts.reduce((sum, part) => sum + part.seconds, 0).toFixed(1)} s`;
 }
 
 /** `diagram` is the prefix for the IDs of the section's diagrams. */
@@ -83,21 +62,26 @@ function section(
   about: PageAbout,
   { diagram, isAlone }: { readonly diagram: string; readonly isAlone: boolean },
 ): Markup {
-  const { name, topic, verdict, check, replay, fuzz, refine, drive, soak, mutants } = protocol;
+  const { name, topic, verdict } = protocol;
   const [first, ...others] = failuresOf(protocol);
   const again = about.reproduce.get(name);
   const stage = about.stages?.get(name);
-  const ifRan = (part: string, shown: Markup) => (protocol.omitted?.includes(part) ? '' : shown);
   const next = markup`${again === undefined ? '' : markup`<p class="again">Reproduce with: <code>${again}</code></p>`}
 ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failure, with specification and code side by side</a></p>`}`;
-  const isOpen = (part: { readonly verdict: Verdict }) =>
-    first === undefined && (isAlone || part.verdict !== 'ok');
+  const withoutRun = findingsOf(protocol).filter((each) => fails(each) && !each.failure);
+  const parts = checkingParts.map((part) => {
+    const result = protocol[part];
+    if (result === undefined || protocol.omitted?.includes(part)) return undefined;
+    const own = withoutRun.filter((each) => each.part === part);
+    const view = partViews[part](result as never, own.length > 0 || (isAlone && !first));
+    return markup`${view}${own.map(({ summary }) => markup`<p class="short">${summary}</p>`)}
+${part === 'replay' && samplePart(protocol, `${diagram}-sample`)}`;
+  });
   return markup`<section id="${name}" ${filtered(protocol)}><h2>${name} ${badge(verdict)} <small>${topic}</small></h2>${protocol.omitted === undefined ? '' : markup`<p>${noSpecificationRemark}</p>`}
 <p class="links">${Object.entries(about.links?.get(name) ?? {}).map(([text, href]) => markup`<a href="${href}">${text}</a>`)}</p>
 ${first === undefined ? next : failurePart(first.failure, `${diagram}-0`, next)}
 ${first && others.map((other, i) => markup`<details><summary>${furtherFailure(other, first)}</summary>${failurePart(other.failure, `${diagram}-${i + 1}`)}</details>`)}
-${ifRan('check', checkPart(check, (isAlone && first === undefined) || check.length === 0 || !check.every(isAsExpected)))}${replayPart(replay, isOpen(replay))}${samplePart(protocol, `${diagram}-sample`)}
-${fuzz === undefined ? '' : fuzzPart(fuzz, isOpen(fuzz))}${ifRan('refine', refinePart(refine, isOpen(refine)))}${drive === undefined ? '' : drivePart(drive, isOpen(drive))}${soak === undefined ? '' : soakPart(soak, isOpen(soak))}${ifRan('mutants', mutantsPart(mutants, isOpen(mutants)))}</section>`;
+${parts}</section>`;
 }
 
 /** What went wrong, the run, the side at fault, `next`, and then the collapsed details. */

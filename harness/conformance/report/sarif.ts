@@ -4,21 +4,11 @@
  * findings are located in the model or in its list of mutants. Passing checks are not included.
  */
 import type { Location, Log, Message, Result } from 'sarif';
-import { outdatedPatches, survives } from '../mutants/outdated.ts';
-import { isAsExpected } from '../result/expectation.ts';
-import type { CheckResult, Failure } from '../result/result.ts';
+import type { Failure } from '../result/result.ts';
 import type { Place, SceneStep } from '../result/scene.ts';
-import type { SoakFailure } from '../result/soak-result.ts';
-import type { ProtocolResult, VerifyResult } from '../result/verify-result.ts';
-
-/** One rule for each part of `verify`, with the claim that it checks. */
-const rules = {
-  check: 'The specification has the properties of its configuration, with the recorded counts.',
-  replay: 'Every step of a random history of the code is allowed by the specification.',
-  refine: 'Code and specification allow the same steps, at small bounds.',
-  soak: 'Long runs under load and lasting faults meet the bounds of the model.',
-  mutants: 'Every mutant is killed.',
-} as const;
+import type { VerifyResult } from '../result/verify-result.ts';
+import { findingsOf, type PartFinding } from './findings.ts';
+import { partTable } from './part-table.ts';
 
 /** Locates a text, such as the quoted name of a mutant, in a protocol's model. Falls back to the start of the model. */
 export type PlaceInModel = (protocol: string, text?: string) => Place;
@@ -38,9 +28,14 @@ export function sarif(result: VerifyResult, version: string, placeOf = inModel):
   const driver = {
     name: 'lockstep',
     version,
-    rules: Object.entries(rules).map(([id, text]) => ({ id, shortDescription: { text } })),
+    rules: Object.entries(partTable).map(([id, { claim }]) => ({
+      id,
+      shortDescription: { text: claim },
+    })),
   };
-  const results = result.protocols.flatMap((protocol) => findingsOf(protocol, placeOf));
+  const results = result.protocols.flatMap((protocol) =>
+    findingsOf(protocol).map((finding) => resultOf(protocol.name, finding, placeOf)),
+  );
   const log: Log = {
     $schema: schema,
     version: '2.1.0',
@@ -52,55 +47,20 @@ export function sarif(result: VerifyResult, version: string, placeOf = inModel):
 const schema =
   'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
-function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly Result[] {
-  const { name, check, replay, fuzz, refine, drive, soak, mutants } = protocol;
-  const warning = (ruleId: keyof typeof rules, text: string, at: Place): Result => {
-    const message = messageOf(`${name}: ${text}`);
-    return { ruleId, level: 'warning', message, locations: [locationOf(at)] };
-  };
-  const { mutants: automatic = [], misjudged = [] } = mutants.automatic ?? {};
-  return [
-    ...check.filter((each) => !isAsExpected(each)).map((each) => ofCheck(name, each, placeOf)),
-    ...[replay, refine, drive, fuzz, mutants.automatic]
-      .flatMap((part) => part?.failure ?? [])
-      .map((failure) => ofFailure(name, failure, placeOf)),
-    ...[...replay.shortfalls, ...(fuzz?.shortfalls ?? [])].map((text) =>
-      warning('replay', text, placeOf(name, 'evidence:')),
-    ),
-    ...(soak?.failures ?? []).map((failure) => ofSoak(name, failure, placeOf)),
-    ...(soak?.shortfalls ?? []).map((text) => warning('soak', text, placeOf(name, 'defineSoak('))),
-    ...mutants.mutants
-      .filter(survives)
-      .map((one) => warning('mutants', `survived: ${one.name}`, placeOf(name, quoted(one.name)))),
-    ...mutants.mutants.flatMap((one) =>
-      outdatedPatches([one]).map((text) =>
-        warning('mutants', text, placeOf(name, quoted(one.name))),
-      ),
-    ),
-    ...automatic
-      .filter(({ status }) => status === 'survived')
-      .map(({ key, at }) => warning('mutants', `survived: ${key}`, at)),
-    ...misjudged.map((text) => warning('mutants', text, placeOf(name, 'equivalents'))),
-  ];
-}
-
-const quoted = (name: string) => `'${name}'`;
-
-function ofCheck(name: string, result: CheckResult, placeOf: PlaceInModel): Result {
-  const { config, differences, violated, at, flow = [], story: report, error } = result;
-  const why = differences?.join('; ') ?? `violates ${violated ?? 'a property'}`;
+function resultOf(name: string, finding: PartFinding, placeOf: PlaceInModel): Result {
+  const { part, verdict, summary, report, at, flow = [], failure } = finding;
+  if (failure !== undefined && 'kind' in failure) return ofFailure(name, failure, placeOf);
   return {
-    ruleId: 'check',
-    level: 'error',
-    message: messageOf(`${config}: ${why}`),
-    locations: [locationOf(at ?? placeOf(name, quoted(config)))],
-    ...flowOf(
-      flow.map(({ text, at: there }) => ({ text, places: there === undefined ? [] : [there] })),
-    ),
-    properties: { protocol: name, ...((report ?? error) ? { story: report ?? error } : {}) },
+    ruleId: part,
+    level: verdict === 'violation' || verdict === 'unknown' ? 'error' : 'warning',
+    message: messageOf(`${name}: ${summary}`),
+    locations: [locationOf(typeof at === 'object' ? at : placeOf(name, at))],
+    ...flowOf(flow.map((step) => ({ text: step.text, places: step.at ? [step.at] : [] }))),
+    properties: { protocol: name, story: report },
   };
 }
 
+/** The rule does not depend on the search that found the run. */
 function ofFailure(name: string, failure: Failure, placeOf: PlaceInModel): Result {
   const { kind, summary, scene, guilty: blame, story: report, events } = failure;
   const at = failure.at ?? (scene?.steps ?? []).flatMap(placesOf).at(-1) ?? placeOf(name);
@@ -113,16 +73,6 @@ function ofFailure(name: string, failure: Failure, placeOf: PlaceInModel): Resul
     locations: [locationOf(at)],
     ...flowOf((scene?.steps ?? []).map((step) => ({ text: textOf(step), places: placesOf(step) }))),
     properties: { protocol: name, story: report, events },
-  };
-}
-
-function ofSoak(name: string, failure: SoakFailure, placeOf: PlaceInModel): Result {
-  return {
-    ruleId: 'soak',
-    level: 'error',
-    message: messageOf(`${name}: ${failure.summary}`),
-    locations: [locationOf(placeOf(name, failure.name))],
-    properties: { protocol: name, story: failure.report },
   };
 }
 

@@ -24,10 +24,12 @@ import type { Place, Scene } from './scene.ts';
  */
 export type Verdict = 'ok' | 'violation' | 'unknown' | 'vacuous';
 
-/** The worst verdict, in the order violation, unknown, vacuous, ok. An empty list is `vacuous`. */
-export function worst(verdicts: readonly Verdict[]): Verdict {
-  const order: readonly Verdict[] = ['violation', 'unknown', 'vacuous', 'ok'];
-  return order.find((verdict) => verdicts.includes(verdict)) ?? 'vacuous';
+/** The worst comes first. */
+export const verdicts: readonly Verdict[] = ['violation', 'unknown', 'vacuous', 'ok'];
+
+/** The worst verdict. An empty list is `vacuous`. */
+export function worst(all: readonly Verdict[]): Verdict {
+  return verdicts.find((verdict) => all.includes(verdict)) ?? 'vacuous';
 }
 
 /** The progress of a part. It may be reported at any rate; the receiver throttles the display. */

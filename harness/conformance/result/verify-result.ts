@@ -6,6 +6,21 @@ import type { CheckResult, DriveResult, RefineResult, ReplayResult, Verdict } fr
 import type { SoakResult } from './soak-result.ts';
 import type { UncheckedResult } from './unchecked-result.ts';
 
+/** The parts that have a verdict, in the order in which they are listed. report/part-table.ts has an entry for each. */
+export const checkingParts = [
+  'check',
+  'replay',
+  'fuzz',
+  'refine',
+  'drive',
+  'soak',
+  'mutants',
+] as const;
+export type CheckingPart = (typeof checkingParts)[number];
+export type Part = CheckingPart | 'unchecked';
+export const allParts: readonly Part[] = [...checkingParts, 'unchecked'];
+export type PartResult<P extends Part = Part> = NonNullable<ProtocolResult[P]>;
+
 /** The result of `verify` for one protocol: the result of each part, and the worst of their verdicts. */
 export interface ProtocolResult {
   readonly name: string;

@@ -5,7 +5,7 @@ import type {
   AutomaticResult,
 } from '../../../harness/conformance/result/mutants-result.ts';
 import { automaticLines } from '../../../scripts/mutants/automatic-report.ts';
-import { reproduceMutants } from '../../../scripts/verify/reproduce.ts';
+import { reproducePart } from '../../../scripts/verify/reproduce.ts';
 
 const mutant = (key: string, side: string, status: string) =>
   ({ key, side, status }) as AutomaticMutant;
@@ -55,7 +55,7 @@ test.each([
     mutants: [],
     automatic,
   } as const;
-  expect(reproduceMutants('saga', result, 7)).toMatch(
+  expect(reproducePart('mutants', 'saga', result, { seed: 7 })).toMatch(
     new RegExp(`lockstep mutants saga ${flags}$`),
   );
 });

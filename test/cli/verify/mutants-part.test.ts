@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { problemsOf } from '../../../harness/conformance/report/problems.ts';
+import { problemsOf } from '../../../harness/conformance/report/findings.ts';
 import { verify } from '../../../harness/verify.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
 import { OwnFolder } from '../own-folder.ts';

@@ -39,7 +39,7 @@ test('the summary line names the cached parts and counts the cached mutants', ()
   const kept = { check: '2030-01-02T03:04:05Z', replay: '2030-01-01T10:20:30Z' };
   const mutants = {
     ...lamp.mutants,
-    automatic: { cached: 1_200, misjudged: [] },
+    automatic: { cached: 1_200, mutants: [], misjudged: [] },
   } as unknown as typeof lamp.mutants;
   expect(protocolLines({ ...lamp, kept, mutants }, false)).toEqual([
     '[ok] lamp  7.10 s  cached: check, replay (2030-01-01 10:20 UTC), 1,200 automatic mutants',

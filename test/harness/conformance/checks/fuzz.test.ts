@@ -6,7 +6,7 @@ import { fuzz } from '../../../../harness/conformance/checks/fuzz.ts';
 import { replayEvents } from '../../../../harness/conformance/checks/replay.ts';
 import type { Model } from '../../../../harness/conformance/model/model.ts';
 import { noConfig } from '../../../../harness/conformance/model/no-specification.ts';
-import { problemsOf } from '../../../../harness/conformance/report/problems.ts';
+import { problemsOf } from '../../../../harness/conformance/report/findings.ts';
 import { nodeInvariant } from '../../../../harness/model-api.ts';
 import { loadFor } from '../../../../harness/project-paths.ts';
 import { verify } from '../../../../harness/verify.ts';

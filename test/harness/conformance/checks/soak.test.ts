@@ -6,7 +6,8 @@ import { stepProperty } from '../../../../harness/conformance/model/step-propert
 import { within } from '../../../../harness/conformance/model/timed/bounds.ts';
 import { checkBySoak } from '../../../../harness/conformance/mutants/soak-mutant.ts';
 import { sameData, timeOf } from '../../../../harness/model-api.ts';
-import { reproduceSoak, soakLines } from '../../../../scripts/soak/soak-report.ts';
+import { soakLines } from '../../../../scripts/soak/soak-report.ts';
+import { reproducePart } from '../../../../scripts/verify/reproduce.ts';
 import { type Bug, bounds, register, registerModel, type Server } from '../soak/register.ts';
 
 const soaked = (bug?: Bug, changes?: Partial<SoakScope>) => soakModel(registerModel(bug, changes));
@@ -87,7 +88,9 @@ describe('a violation', () => {
     const [failure] = result.failures;
     expect(failure?.report).toMatch(/which it does not need: loss, .*crash/);
     expect(soakModel(model, { seed: 5, run: failure?.run }).failures[0]).toEqual(failure);
-    expect(reproduceSoak('register', result)).toBe('npx lockstep soak register --seed 5 --run 1');
+    expect(reproducePart('soak', 'register', result)).toBe(
+      'npx lockstep soak register --seed 5 --run 1',
+    );
   });
 
   test('kills a mutant only if the unmutated code passes', () => {

@@ -376,7 +376,7 @@ describe('results for other tools', () => {
     });
     const other = {
       ...lamp,
-      mutants: { mutants: [], automatic: { mutants } },
+      mutants: { mutants: [], automatic: { mutants, misjudged: [] } },
     } as unknown as typeof lamp;
     const { runs } = JSON.parse(sarif({ verdict: 'ok', protocols: [other] }, '1')) as Log;
     const found = runs[0]?.results ?? [];

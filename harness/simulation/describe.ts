@@ -98,7 +98,9 @@ function describeWhat(event: Event): string {
       return `pause for ${event.ticks}`;
     case 'loseDisk':
       return 'lose disk';
-    default:
+    case 'crash':
+    case 'restart':
+    case 'heal':
       return event.type;
   }
 }

@@ -4,9 +4,10 @@
  */
 import type { Envelope, NodeId } from '../../impl/protocol.ts';
 import type { Applied } from './apply.ts';
-import { type Disk, emptyDisk, filesOf, type Kept, unsynced } from './disk.ts';
+import { type Disk, emptyDisk, filesOf, unsynced } from './disk.ts';
 import { clockFaultCounter } from './effective-clock-faults.ts';
-import { type Fault, faultKinds } from './fault.ts';
+import { faultOf } from './event.ts';
+import { type Fault, type FaultOf, faultKinds } from './fault.ts';
 import { openOperation } from './history.ts';
 import { keyOf } from './key.ts';
 import { assumptionOf, linkOf, sameLink } from './link.ts';
@@ -74,6 +75,20 @@ interface DeliveryRecord {
   extra: number;
 }
 
+/** The faults whose effect depends on other steps of the run. */
+type Tracked = 'loss' | 'duplication' | 'reordering' | 'partition' | FaultOf<'clock'>;
+
+const effectTests: { readonly [F in Fault]?: (step: Applied) => boolean } = {
+  crash: destroyedSomething,
+  'crash in the middle of a step': ({ skipped }: Applied) =>
+    skipped.some(({ kind }) => kind !== 'setTimer' && kind !== 'cancelTimer'),
+  'disk loss': neededDisk,
+  'torn write': toreSomething,
+  'failed sync': lessAtRisk,
+  'bit rot': changedDisk,
+  'old backup': changedDisk,
+} satisfies Record<Exclude<Fault, Tracked>, unknown>;
+
 class Tally {
   readonly #injected = new Map<Fault, number>();
   readonly #effective = new Map<Fault, number>();
@@ -102,29 +117,14 @@ class Tally {
       this.#recordOf(event.message).extra += 1;
     }
     if (event.type === 'deliver') this.#deliver(step, event.message);
-    if (event.type === 'crash') this.#crash(step, event.kept);
-    if (event.type === 'loseDisk') this.#count('disk loss', neededDisk(step));
-    if (event.type === 'rot') this.#count('bit rot', changedDisk(step));
-    if (event.type === 'rollBack') this.#count('old backup', changedDisk(step));
-    if (event.type === 'sync' && event.outcome !== undefined) {
-      this.#count('failed sync', lessAtRisk(step));
-    }
-    if ('crashAfter' in event && event.crashAfter !== undefined) {
-      const isVisible = ({ kind }: { kind: string }) =>
-        kind !== 'setTimer' && kind !== 'cancelTimer';
-      this.#count('crash in the middle of a step', step.skipped.some(isVisible));
-    }
+    const interrupts = 'crashAfter' in event && event.crashAfter !== undefined;
+    for (const fault of [faultOf(event), interrupts && ('crash in the middle of a step' as const)])
+      if (fault && effectTests[fault]) this.#count(fault, effectTests[fault](step));
   }
 
   #count(fault: Fault, isEffective: boolean): void {
     this.#injected.set(fault, (this.#injected.get(fault) ?? 0) + 1);
     if (isEffective) this.#countEffective(fault);
-  }
-
-  #crash(step: Applied, kept: Kept | undefined): void {
-    const isTorn = kept !== undefined && kept.writes !== 'cache';
-    if (isTorn) this.#count('torn write', toreSomething(step));
-    else this.#count('crash', destroyedSomething(step));
   }
 
   #countEffective(fault: Fault): void {

@@ -6,12 +6,12 @@ import type { Effect, Envelope, NodeId } from '../../impl/protocol.ts';
 import { trial } from './apply.ts';
 import { dueTime, isPaused, timeLimit, timeOf } from './clock.ts';
 import { emptyDisk, type Kept, type Pending, pendingSyncs, unsynced } from './disk.ts';
-import type { Event } from './event.ts';
-import type { Fault, FaultScope } from './fault.ts';
+import { type Event, eventTypes } from './event.ts';
+import type { Fault, FaultOf, FaultScope } from './fault.ts';
 import { keyOf } from './key.ts';
 import { assumptionOf, linkBetween, linkOf } from './link.ts';
 import { candidates, deliverable, staysDeliverable } from './network.ts';
-import type { World } from './world.ts';
+import type { NodeWorld, World } from './world.ts';
 
 const noFaults: FaultScope = { faults: [], crashesMax: 0 };
 
@@ -35,26 +35,39 @@ export function enabledEvents(world: World, scope: FaultScope = noFaults): Event
   const steps =
     world.clock === undefined ? inputs : inputs.filter((event) => isAwake(world, event));
   const events: Event[] = [...steps, ...waiting(world)];
-  if (allowed.has('loss')) events.push(...drops(world, copies));
-  if (allowed.has('duplication')) events.push(...duplicates(world, copies));
-  const mayCrash = crashableNodes(world, scope);
-  if (allowed.has('crash')) for (const node of mayCrash) events.push(...crashes(world, node));
-  if (allowed.has('torn write')) {
-    for (const node of mayCrash) {
-      for (const kept of survivingWrites(world, node, scope.survivors))
-        events.push({ type: 'crash', node, kept });
-    }
-  }
-  if (allowed.has('disk loss'))
-    for (const node of mayCrash) events.push({ type: 'loseDisk', node });
-  for (const event of steps) events.push(...crashPointsOf(world, event, scope));
-  if (diskFaultCount(world) < (scope.diskFaultsMax ?? Number.POSITIVE_INFINITY)) {
-    events.push(...diskFaults(world, allowed));
-  }
+  const at = { world, scope, copies, steps, crashable: crashableNodes(world, scope) };
+  for (const [fault, list] of listers) if (allowed.has(fault as Fault)) events.push(...list(at));
+  if (diskFaultCount(world) < (scope.diskFaultsMax ?? Number.POSITIVE_INFINITY))
+    for (const [node, own] of world.nodes)
+      for (const [fault, list] of diskListers)
+        if (allowed.has(fault as Fault)) events.push(...list(node, own, world));
   if (allowed.has('partition')) events.push(...partitions(world));
   if (world.network.blocked.size > 0) events.push({ type: 'heal' });
   return events;
 }
+
+interface Situation {
+  readonly world: World;
+  readonly scope: FaultScope;
+  readonly copies: readonly Envelope[];
+  readonly steps: readonly Event[];
+  readonly crashable: readonly NodeId[];
+}
+type ListedElsewhere = keyof typeof diskFaults | 'reordering' | 'partition' | FaultOf<'clock'>;
+
+/** The events of each fault. Their order determines seeded runs. */
+const listers = Object.entries({
+  loss: drops,
+  duplication: duplicates,
+  crash: ({ world, crashable }) => crashable.flatMap((node) => crashes(world, node)),
+  'torn write': ({ world, scope, crashable }) =>
+    crashable.flatMap((node) =>
+      survivingWrites(world, node, scope.survivors).map((kept) => ({ type: 'crash', node, kept })),
+    ),
+  'disk loss': ({ crashable }) => crashable.map((node) => ({ type: 'loseDisk', node })),
+  'crash in the middle of a step': ({ world, scope, steps }) =>
+    steps.flatMap((event) => crashPointsOf(world, event, scope)),
+} satisfies Record<Exclude<Fault, ListedElsewhere>, (at: Situation) => Event[]>);
 
 /**
  * Returns the event with each distinct `crashAfter`; empty if the scope allows no such crash. Calls and inputs can be
@@ -92,18 +105,8 @@ function leavesTrace(world: World, event: Event): boolean {
 
 /** The node whose program the event calls. */
 export function nodeOfStep(event: Event): NodeId | undefined {
-  switch (event.type) {
-    case 'deliver':
-      return event.message.dest;
-    case 'timer':
-    case 'sync':
-    case 'call':
-    case 'input':
-    case 'restart':
-      return event.node;
-    default:
-      return undefined;
-  }
+  if (event.type === 'deliver') return event.message.dest;
+  return 'node' in event && 'crashAfter?' in eventTypes[event.type].fields ? event.node : undefined;
 }
 
 function deliveries(world: World, copies: readonly Envelope[], reordering: boolean): Event[] {
@@ -237,31 +240,21 @@ function diskFaultCount(world: World): number {
   return count;
 }
 
-/** Failed syncs, old backups, and one flipped bit in the middle of each durable sector. */
-function diskFaults(world: World, allowed: ReadonlySet<Fault>): Event[] {
-  const events: Event[] = [];
-  for (const [node, { up, disk, records }] of world.nodes) {
-    if (allowed.has('failed sync') && up && !isPaused(world, node) && disk.pending.length > 0) {
-      for (const tag of new Set(pendingSyncs(disk))) {
-        for (const outcome of ['io error', 'no space'] as const) {
-          events.push({ type: 'sync', node, tag, outcome });
-        }
-      }
-    }
-    if (allowed.has('bit rot')) {
-      for (const [file, inode] of [...disk.names].sort()) {
-        const size = disk.inodes.get(inode)?.length ?? 0;
-        for (const offset of middles(size, world.options.sectorBytes ?? 512)) {
-          events.push({ type: 'rot', node, file, offset, bit: 0 });
-        }
-      }
-    }
-    if (allowed.has('old backup') && !up) {
-      for (const count of records.keys()) events.push({ type: 'rollBack', node, records: count });
-    }
-  }
-  return events;
-}
+/** The faults that count towards `diskFaultsMax`. A bit flips in the middle of a durable sector. */
+const diskFaults = {
+  'failed sync': (node, { up, disk }, world): Event[] =>
+    [...new Set(up && !isPaused(world, node) ? pendingSyncs(disk) : [])].flatMap((tag) =>
+      (['io error', 'no space'] as const).map((outcome) => ({ type: 'sync', node, tag, outcome })),
+    ),
+  'bit rot': (node, { disk }, { options }): Event[] =>
+    [...disk.names].sort().flatMap(([file, inode]) => {
+      const offsets = middles(disk.inodes.get(inode)?.length ?? 0, options.sectorBytes ?? 512);
+      return offsets.map((offset) => ({ type: 'rot', node, file, offset, bit: 0 }));
+    }),
+  'old backup': (node, { up, records }): Event[] =>
+    up ? [] : records.map((_, count) => ({ type: 'rollBack', node, records: count })),
+} satisfies { [F in Fault]?: (node: NodeId, own: NodeWorld, world: World) => Event[] };
+const diskListers = Object.entries(diskFaults);
 
 function middles(size: number, sectorBytes: number): number[] {
   const offsets: number[] = [];
@@ -271,12 +264,12 @@ function middles(size: number, sectorBytes: number): number[] {
   return offsets;
 }
 
-function drops(world: World, copies: readonly Envelope[]): Event[] {
+function drops({ world, copies }: Situation): Event[] {
   const lossy = copies.filter((message) => assumptionOf(world, message).lossy);
   return lossy.map((message) => ({ type: 'drop', message }));
 }
 
-function duplicates(world: World, copies: readonly Envelope[]): Event[] {
+function duplicates({ world, copies }: Situation): Event[] {
   const twice = copies.filter((message) => assumptionOf(world, message).duplicating);
   return twice.map((message) => ({ type: 'duplicate', message }));
 }

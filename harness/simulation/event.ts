@@ -5,6 +5,7 @@
  */
 import type { Envelope, FileName, NodeId, SyncOutcome, Time } from '../../impl/protocol.ts';
 import type { Kept } from './disk.ts';
+import type { Fault, Target } from './fault.ts';
 
 /**
  * An event that runs a handler may have `crashAfter`: the node crashes after that many effects. Of the unsynced writes,
@@ -82,3 +83,54 @@ export type Event =
   | ClockEvent;
 
 export type EventType = Event['type'];
+
+interface Row {
+  readonly target: Target;
+  readonly fault?: Fault;
+  /** The kind of value in each field. A name with a question mark may be absent. */
+  readonly fields: Readonly<Record<string, string>>;
+}
+
+const [node, message] = ['text', 'message'] as const;
+const cut = { 'crashAfter?': 'count', 'kept?': 'kept', 'now?': 'time' } as const;
+
+/** What each type of event acts on, the fault that it injects, and its shape. */
+export const eventTypes = {
+  deliver: { target: 'step', fields: { message, ...cut } },
+  drop: { target: 'message', fault: 'loss', fields: { message } },
+  duplicate: { target: 'message', fault: 'duplication', fields: { message } },
+  timer: { target: 'step', fields: { node, timer: 'text', ...cut } },
+  sync: { target: 'step', fields: { node, tag: 'text', 'outcome?': 'syncError', ...cut } },
+  call: { target: 'step', fields: { node, operation: 'any', ...cut } },
+  input: { target: 'step', fields: { node, input: 'any', ...cut } },
+  crash: { target: 'node', fault: 'crash', fields: { node, 'kept?': 'kept' } },
+  loseDisk: { target: 'node', fault: 'disk loss', fields: { node } },
+  rot: {
+    target: 'durable data',
+    fault: 'bit rot',
+    fields: { node, file: 'text', offset: 'count', bit: 'count' },
+  },
+  rollBack: { target: 'durable data', fault: 'old backup', fields: { node, records: 'count' } },
+  restart: { target: 'node', fields: { node, ...cut } },
+  partition: { target: 'link', fault: 'partition', fields: { from: 'nodes', to: 'nodes' } },
+  heal: { target: 'link', fields: {} },
+  startClock: { target: 'clock', fields: { 'delay?': 'ticks' } },
+  elapse: { target: 'clock', fields: { ticks: 'ticks' } },
+  drift: { target: 'clock', fault: 'clock drift', fields: { node, rate: 'rate' } },
+  jump: { target: 'clock', fault: 'clock jump', fields: { node, offset: 'integer' } },
+  pause: { target: 'clock', fault: 'pause', fields: { node, ticks: 'ticks' } },
+} as const satisfies Record<EventType, Row>;
+
+export function actsOn({ type }: Pick<Event, 'type'>, ...targets: Target[]): boolean {
+  return targets.includes(eventTypes[type].target);
+}
+
+/** The fault that the event injects, apart from `crashAfter` and the order of deliveries. */
+export function faultOf(event: {
+  type: EventType;
+  kept?: Kept;
+  outcome?: string;
+}): Fault | undefined {
+  if (event.type === 'crash' && event.kept && event.kept.writes !== 'cache') return 'torn write';
+  return event.outcome === undefined ? (eventTypes[event.type] as Row).fault : 'failed sync';
+}

@@ -1,7 +1,7 @@
 /** The events that could happen next in a state: protocol steps, workload calls and faults. */
 import type { Scope } from '../../harness/conformance/model/model.ts';
 import { enabledEvents } from '../../harness/simulation/enabled.ts';
-import type { Event } from '../../harness/simulation/event.ts';
+import { type Event, faultOf } from '../../harness/simulation/event.ts';
 import { openOperations } from '../../harness/simulation/history.ts';
 import { keyOf } from '../../harness/simulation/key.ts';
 import type { World } from '../../harness/simulation/world.ts';
@@ -55,5 +55,5 @@ function isWide(event: Event): boolean {
 }
 
 export function isFault({ type }: Event): boolean {
-  return /^(crash|loseDisk|rot|rollBack|drop|duplicate|partition|pause|jump)$/.test(type);
+  return type !== 'drift' && faultOf({ type }) !== undefined;
 }

@@ -18,6 +18,8 @@
  * passes without the crash, or if the code also fails a scenario. A failure to settle is the implementation's fault: a
  * spec that allows stuttering guarantees no progress, and the code must provide it.
  */
+
+import { actsOn } from '../../simulation/event.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { type Finding, summaryOf } from '../mapping/finding.ts';
@@ -147,9 +149,7 @@ function blameRecordMistake(session: Session, checks: Checks, run: Run): Blame |
  */
 function blameSharedFailure(session: Session, checks: Checks, run: Run, isOver: IsOver): Blame {
   const events = run.steps.slice(0, run.chosen).map(({ event }) => event);
-  const withoutCrashes = events.filter(
-    ({ type }) => !['crash', 'loseDisk', 'restart'].includes(type),
-  );
+  const withoutCrashes = events.filter((event) => !actsOn(event, 'node'));
   const settles = run.steps.length > run.chosen;
   if (
     withoutCrashes.length < events.length &&

@@ -5,7 +5,7 @@
  */
 import type { Envelope } from '../../../impl/protocol.ts';
 import { enabledEvents, isAwake } from '../../simulation/enabled.ts';
-import type { Event } from '../../simulation/event.ts';
+import type { ClockEvent, Event } from '../../simulation/event.ts';
 import { openOperation } from '../../simulation/history.ts';
 import { linkOf } from '../../simulation/link.ts';
 import type { World } from '../../simulation/world.ts';
@@ -58,17 +58,21 @@ export function weightedEvents(
   const isBusy =
     groups.has('sync') || deliveries.some((event) => !isLate(event.message) && !isIdle(event));
   distribute(workloadOf(scope, world), weights.workload);
-  distribute(of('timer'), weights.timer * (isBusy ? weights.earlyTimer : 1));
-  distribute(of('rare timer'), rareWeight);
-  distribute(of('restart'), 1);
-  distribute(of('sync'), of('sync').length);
-  distribute(of('failed sync'), weights.crash);
-  distribute(of('rot'), weights.loss);
-  distribute(of('rollBack'), 1);
-  distribute(of('drop'), weights.loss);
-  distribute(of('duplicate'), weights.duplication);
-  distribute(of('crash'), weights.crash);
-  distribute(of('loseDisk'), weights.crash);
+  // The order determines seeded runs.
+  const ofGroups: Record<Exclude<Group, WeightedElsewhere>, number> = {
+    timer: weights.timer * (isBusy ? weights.earlyTimer : 1),
+    'rare timer': rareWeight,
+    restart: 1,
+    sync: of('sync').length,
+    'failed sync': weights.crash,
+    rot: weights.loss,
+    rollBack: 1,
+    drop: weights.loss,
+    duplicate: weights.duplication,
+    crash: weights.crash,
+    loseDisk: weights.crash,
+  };
+  for (const [group, weight] of Object.entries(ofGroups)) distribute(of(group as Group), weight);
   // Prefer partitions that block a message in flight.
   const busy = of('partition').filter((event) => blocksDelivery(event, deliveries));
   distribute(busy, weights.partition);
@@ -78,6 +82,7 @@ export function weightedEvents(
 }
 
 type Group = Event['type'] | 'rare timer' | 'failed sync';
+type WeightedElsewhere = 'deliver' | 'call' | 'input' | 'partition' | 'heal' | ClockEvent['type'];
 type Delivery = Extract<Event, { readonly type: 'deliver' }>;
 
 function groupOf(scope: Scope, { clock }: World, event: Event): Group {

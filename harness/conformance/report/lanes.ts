@@ -2,7 +2,7 @@
  * The drawing that the study site and the report share: a lane for each node, a row for each step, and an arrow for
  * each message. Positions across are percentages of the enclosing `<svg>`, so that all nodes fit on any screen.
  */
-import type { EventType } from '../../simulation/event.ts';
+import { actsOn, type EventType, faultOf } from '../../simulation/event.ts';
 import type { Arrow } from '../result/scene.ts';
 import { type Markup, markup } from './markup.ts';
 
@@ -48,18 +48,16 @@ ${arrows.map((arrow, index) => arrowView(arrow, index, { nodes, width, name }))}
 ${rows.map((row, index) => markView(row, yOf(index), nodes))}`;
 }
 
-const nodeFaults = /^(crash|loseDisk|rot|rollBack|drift|jump|pause)$/;
-
 function markView(
   { node, type }: Lanes['rows'][number],
   y: number,
   nodes: readonly string[],
 ): Markup | undefined {
   // No node observes what happens inside the network.
-  if (type === undefined || type === 'drop' || type === 'duplicate') return undefined;
+  if (type === undefined || actsOn({ type }, 'message')) return undefined;
   if (!nodes.includes(node))
-    return markup`<line class="everywhere${type === 'partition' && ' fault'}" x1="0" x2="100%" y1="${y}" y2="${y}"/>`;
-  return markup`<circle${nodeFaults.test(type) && markup` class="fault"`} cx="${xOf(nodes.indexOf(node), nodes.length)}%" cy="${y}" r="4"/>`;
+    return markup`<line class="everywhere${faultOf({ type }) !== undefined && ' fault'}" x1="0" x2="100%" y1="${y}" y2="${y}"/>`;
+  return markup`<circle${faultOf({ type }) !== undefined && markup` class="fault"`} cx="${xOf(nodes.indexOf(node), nodes.length)}%" cy="${y}" r="4"/>`;
 }
 
 interface Sheet {

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../impl/protocol.ts';
 import { apply } from '../../simulation/apply.ts';
 import { isPaused } from '../../simulation/clock.ts';
 import { describeEvent } from '../../simulation/describe.ts';
-import type { Event } from '../../simulation/event.ts';
+import { actsOn, type Event } from '../../simulation/event.ts';
 import { openOperation } from '../../simulation/history.ts';
 import { candidates, indexOfMessage } from '../../simulation/network.ts';
 import { createWorld } from '../../simulation/start.ts';
@@ -48,8 +48,7 @@ export function leftOut(
 }
 
 function whyNotOffered({ type }: Event): string {
-  if (['drift', 'jump', 'pause'].includes(type))
-    return "it exceeds the bounds of the model's clock";
+  if (actsOn({ type }, 'clock')) return "it exceeds the bounds of the model's clock";
   return type === 'call' || type === 'input'
     ? "the model's workload does not offer it here"
     : 'the model allows no further crash';
@@ -64,6 +63,8 @@ function whyImpossible(world: World, event: Event): string {
   if ('message' in event) return whyNoMessage(world, event);
   const [node = ''] = nodes;
   const isUp = world.nodes.get(node)?.up === true;
+  if (actsOn(event, 'clock') && event.type !== 'startClock' && world.clock === undefined)
+    return 'the run has no clock';
   switch (event.type) {
     case 'partition':
       return 'these links are already blocked';
@@ -72,19 +73,14 @@ function whyImpossible(world: World, event: Event): string {
     case 'startClock':
       return 'the clock can start only as the first event, in a network of copies';
     case 'elapse':
-    case 'drift':
-    case 'jump':
-    case 'pause':
-      if (world.clock === undefined) return 'the run has no clock';
-      return event.type === 'elapse'
-        ? 'a timer or a sync is due'
-        : `it has no effect on ${node} now`;
+      return 'a timer or a sync is due';
     case 'restart':
     case 'rollBack':
       return isUp ? `${node} is up` : `${node} has no such backup`;
     case 'rot':
       return `${node} has no such byte on its disk`;
     default:
+      if (!actsOn(event, 'step', 'node')) return `it has no effect on ${node} now`;
       return isUp ? whyNoStep(world, node, event) : `${node} is down`;
   }
 }

@@ -7,7 +7,7 @@ import type { SequentialObject } from '../../consistency/history.ts';
 import { checkLinearizable } from '../../consistency/linearizability/linearizability.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import { crashCount, isWithinDownMax } from '../../simulation/enabled.ts';
-import type { Event } from '../../simulation/event.ts';
+import { actsOn, type Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
 import { keyOf } from '../../simulation/key.ts';
 import { type Settled, type SettleOptions, settle } from '../../simulation/settle.ts';
@@ -292,7 +292,7 @@ function opened(
  * the budget. This keeps a shrunk list from reaching states that generation could never reach.
  */
 export function mayHappen(scope: Scope, world: World, event: Event): boolean {
-  const crashes = event.type === 'crash' || event.type === 'loseDisk' || isInterrupted(event);
+  const crashes = (actsOn(event, 'node') && event.type !== 'restart') || isInterrupted(event);
   if (crashes && crashCount(world) >= scope.crashesMax) return false;
   const node = 'message' in event ? event.message.dest : 'node' in event ? event.node : '';
   if (crashes && !isWithinDownMax(world, scope, node)) return false;

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { isPaused } from '../../simulation/clock.ts';
-import type { EventType } from '../../simulation/event.ts';
+import { actsOn } from '../../simulation/event.ts';
 import { linkBetween } from '../../simulation/link.ts';
 import type { World } from '../../simulation/world.ts';
 import { callModel } from '../mapping/dictionary.ts';
@@ -19,9 +19,6 @@ export function timedMonitors(properties: readonly TimedProperty[]): readonly St
   };
   return [start];
 }
-
-/** Events that name a node, but that the node does not notice. */
-const unnoticed: ReadonlySet<EventType> = new Set(['drop', 'duplicate', 'rot', 'rollBack']);
 
 /** Feeds the steps of one run to an observer of each property. A run without a clock is not observed. */
 export class ObservedRun {
@@ -42,7 +39,7 @@ export class ObservedRun {
     if (before.clock === undefined || before.network.inFlight !== after.network.inFlight)
       this.#sent = copyTimes(this.#sent, after.network.inFlight, () => now);
     const disturbances = this.#disturbances(step, now - after.clock.delay);
-    const isStep = step.node !== '' && !unnoticed.has(event.type);
+    const isStep = step.node !== '' && !actsOn(event, 'message', 'durable data');
     let found: Finding | undefined;
     for (const [index, observer] of this.observers.entries()) {
       for (const nodes of disturbances) observer.disturbed?.(now, nodes);

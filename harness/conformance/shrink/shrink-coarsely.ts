@@ -3,7 +3,8 @@
  * and removes events that only make sense together, such as a request and its reply.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
-import type { Event } from '../../simulation/event.ts';
+import { actsOn, type Event, faultOf } from '../../simulation/event.ts';
+import { faultKinds, isFaultOf, type Target } from '../../simulation/fault.ts';
 
 /** Yields shorter or simpler variants of the list. */
 export function* coarseCandidates(
@@ -34,21 +35,25 @@ function withoutNode(event: Event, node: NodeId): readonly Event[] {
   return 'node' in event && event.node === node ? [] : [event];
 }
 
-const faults: readonly ((event: Event) => readonly Event[])[] = [
-  (event) => (['partition', 'heal'].includes(event.type) ? [] : [event]),
-  (event) => (event.type === 'duplicate' ? [] : [event]),
-  (event) => (event.type === 'drop' ? [] : [event]),
+type Remover = (event: Event) => readonly Event[];
+
+const removersOf = (target: Target): Remover[] =>
+  faultKinds
+    .filter((fault) => isFaultOf(fault, target))
+    .map((fault) => (event) => (faultOf(event) === fault ? [] : [event]));
+
+const faults: readonly Remover[] = [
+  (event) => (actsOn(event, 'link') ? [] : [event]),
+  ...removersOf('message').reverse(),
   uncrashed,
-  (event) => (event.type === 'drift' ? [] : [event]),
-  (event) => (event.type === 'jump' ? [] : [event]),
-  (event) => (event.type === 'pause' ? [] : [event]),
+  ...removersOf('clock'),
   // A failure that does not depend on durations is easier to read without a clock.
   (event) => (['startClock', 'elapse'].includes(event.type) ? [] : [event]),
 ];
 
 /** Removes every kind of crash, with restarts and disk faults. */
 function uncrashed(event: Event): readonly Event[] {
-  if (['crash', 'loseDisk', 'restart', 'rollBack', 'rot'].includes(event.type)) return [];
+  if (actsOn(event, 'node', 'durable data')) return [];
   if (!('crashAfter' in event) || event.crashAfter === undefined) return [event];
   const { crashAfter: _, ...uncut } = event;
   return [uncut as Event];

@@ -1,7 +1,7 @@
 /** The plan of one run: its setting, faults, bounds and lengths. It depends only on the model, the seed and the run's number. */
 import fc from 'fast-check';
 import type { NodeId, Protocol } from '../../../impl/protocol.ts';
-import { type Fault, usualFaults } from '../../simulation/fault.ts';
+import { type Fault, faultKinds, isFaultOf } from '../../simulation/fault.ts';
 import type { Model } from '../model/model.ts';
 import { type Recorded, recordedBound } from '../model/recorded.ts';
 import { withChecksOf } from '../model/setup.ts';
@@ -92,14 +92,12 @@ export function limitOf({ bounds }: Plan, name: BoundName): number | undefined {
   return typeof bound === 'object' ? bound.factor : bound;
 }
 
-const byDefault: readonly Fault[] = [...usualFaults, 'torn write', 'failed sync'];
+const byDefault = faultKinds.filter((fault): boolean => !isFaultOf(fault, 'durable data', 'clock'));
 
-/** The last three destroy durable data, which most protocols survive only with an operator's help. */
+/** Most protocols survive the loss of durable data only with an operator's help. */
 export const transientFaultKinds: readonly Fault[] = [
   ...byDefault,
-  'disk loss',
-  'bit rot',
-  'old backup',
+  ...faultKinds.filter((fault) => isFaultOf(fault, 'durable data')),
 ];
 
 export function transientFaultsOf({ soak, replay }: SoakedModel): readonly Fault[] {

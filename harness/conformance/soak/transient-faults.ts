@@ -1,13 +1,12 @@
 /** The phase of transient faults: lost, duplicated and late messages throughout, and short partitions and crashes. */
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import { flipBit, unsynced } from '../../simulation/disk.ts';
-import type { Fault } from '../../simulation/fault.ts';
+import { type Fault, isFaultOf } from '../../simulation/fault.ts';
 import { createRandom, type Random, seedOf } from '../run/random.ts';
 import type { Driver, StepFaults } from './driver.ts';
 import type { Machine } from './machine.ts';
 import { type Plan, resolved } from './plan.ts';
 
-const messageFaults: readonly Fault[] = ['loss', 'duplication', 'reordering'];
 /** The longest extra delay of a reordered message. */
 export const lateTicksMax = 10;
 const messageFaultRate = 0.04;
@@ -56,7 +55,7 @@ export class TransientFaultInjector {
     if (transient.includes('old backup'))
       for (const { name, records, persisted } of machines.values())
         this.#backups.set(name, { records: [...records], persisted });
-    const kinds = this.#random.shuffled(transient.filter((kind) => !messageFaults.includes(kind)));
+    const kinds = this.#random.shuffled(transient.filter((kind) => !isFaultOf(kind, 'message')));
     const strikes = kinds.length === 0 ? 0 : Math.ceil(strikesMin * Math.max(1, scale));
     for (let index = 0; index < strikes; index++) {
       const at = this.#random.ticks([(index * ticks) / strikes, ((index + 0.9) * ticks) / strikes]);
@@ -82,8 +81,7 @@ export class TransientFaultInjector {
   #strike(kind: Fault): void {
     if (!this.#isActive) return;
     if (kind === 'partition') this.#partition();
-    else if (['crash in the middle of a step', 'torn write', 'failed sync'].includes(kind))
-      this.#armed.add(kind);
+    else if (isFaultOf(kind, 'step')) this.#armed.add(kind);
     else {
       const machines = this.#random.shuffled([...this.#driver.machines.values()]);
       machines.some((machine) => this.#mayCrash(machine) && this.#crash(kind, machine));
@@ -108,11 +106,12 @@ export class TransientFaultInjector {
     const files = [...disk.names].map(([file, inode]) => [file, disk.inodes.get(inode)] as const);
     const [file, bytes = ''] = this.#random.pick(files.filter(([, content]) => content)) ?? [];
     const backup = this.#backups.get(node);
-    if (kind !== 'crash') {
-      const isOld = backup !== undefined && backup.persisted < persisted;
-      const isLost = kind === 'disk loss' && (persisted > 0 || file !== undefined);
-      const applies =
-        kind === 'old backup' ? isOld : isLost || (kind === 'bit rot' && bytes !== '');
+    if (isFaultOf(kind, 'durable data')) {
+      const applies = {
+        'disk loss': persisted > 0 || file !== undefined,
+        'bit rot': bytes !== '',
+        'old backup': backup !== undefined && backup.persisted < persisted,
+      }[kind];
       if (!applies || this.#diskFaultsLeft <= 0) return false;
       this.#diskFaultsLeft -= 1;
     }

@@ -1,6 +1,6 @@
 /** The part of a model that describes its histories on a clock. */
 import { applyClockEvent } from '../../../simulation/clock-events.ts';
-import type { ClockEvent, Event } from '../../../simulation/event.ts';
+import { type ClockEvent, type Event, eventTypes } from '../../../simulation/event.ts';
 import type { Fault } from '../../../simulation/fault.ts';
 import type { World, WorldOptions } from '../../../simulation/world.ts';
 
@@ -25,8 +25,6 @@ export interface ClockScope {
 
 export const defaultDelay = 2;
 
-const faultOfBound = { drift: 'clock drift', jump: 'clock jump', pause: 'pause' } as const;
-
 interface ScopeWithClock {
   readonly clock?: ClockScope;
   readonly faults: readonly Fault[];
@@ -43,8 +41,8 @@ export function clockProblem({ clock, faults, options }: ScopeWithClock): string
   if (![delay + 1, jump, pause].every((ticks) => Number.isSafeInteger(ticks) && ticks > 0))
     return 'clock.delay, clock.jump and clock.pause must be whole ticks, and the last two positive';
   for (const bound of ['drift', 'jump', 'pause'] as const)
-    if (faults.includes(faultOfBound[bound]) && clock[bound] === undefined)
-      return `the fault '${faultOfBound[bound]}' needs a bound in clock.${bound}`;
+    if (faults.includes(eventTypes[bound].fault) && clock[bound] === undefined)
+      return `the fault '${eventTypes[bound].fault}' needs a bound in clock.${bound}`;
   return undefined;
 }
 

@@ -6,13 +6,14 @@ import { crashCount } from '../../simulation/enabled.ts';
 import type { Feature } from '../replay/features.ts';
 import type { Random } from '../run/random.ts';
 import { type View, views } from './abstract-states.ts';
+import { odds } from './odds.ts';
 import type { Place } from './walk.ts';
 
 interface Entry {
   /** The cheapest world. */
   place: Place;
   cost: number;
-  /** The latest world that was not much dearer. The cheapest one has nothing that the state does not need, such as a write to lose. */
+  /** The latest world that cost little more. The cheapest one has nothing that the state does not need, such as a write to lose. */
   latest: Place;
   /** How often the state has been reached, or chosen as a start. */
   visits: number;
@@ -78,7 +79,7 @@ export class Corpus {
       if (scoreOf(other) < scoreOf(best)) best = other;
     }
     best.visits += visitsOfStart;
-    return chance(0.65) ? best.place : best.latest;
+    return chance(odds.cheapestStart) ? best.place : best.latest;
   }
 
   /** Up to `limit` worlds, those of the rarest states first. */

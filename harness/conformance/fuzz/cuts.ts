@@ -2,6 +2,7 @@
 import type { Envelope, NodeId, Protocol } from '../../../impl/protocol.ts';
 import type { Random } from '../run/random.ts';
 import type { Mix } from './mix.ts';
+import { heldShares, odds } from './odds.ts';
 
 /** Whether the message is held. The answer for a message never changes. */
 export type Cut = (message: Envelope) => boolean;
@@ -27,14 +28,14 @@ export function drawCut(
 ): Cut {
   const servers = serversOf(protocol);
   const byCoin = (keyOf: (message: Envelope) => unknown): Cut => {
-    const share = pick([0.15, 0.3, 0.5]);
+    const share = pick(heldShares);
     const isHeld = ({ source, dest }: Envelope): boolean =>
       chance(servers.includes(source) && servers.includes(dest) ? share : share / 4);
     return remembered(keyOf, isHeld);
   };
   const cuts: readonly (() => Cut)[] = [
     () => noCut,
-    () => isolating([pick(servers), ...protocol.clients.filter(() => chance(0.15))]),
+    () => isolating([pick(servers), ...protocol.clients.filter(() => chance(odds.isolateClient))]),
     () => byCoin(({ source, dest }) => `${source} ${dest}`),
     () => byCoin((message) => message),
     // Each type of message misses another server, so that each round of an operation meets another quorum.
@@ -49,8 +50,8 @@ export function drawCut(
   const cut = (cuts[pick([0, 1, 1, 1, 2, 3, 4, 4])] as () => Cut)();
   if (!chance(stop)) return cut;
   // An operation stops at one round, which reaches one server or none.
-  const type = chance(0.7) ? types[Math.floor(round * types.length)] : pick(types);
-  const reached = chance(0.6) ? pick(servers) : undefined;
+  const type = chance(odds.stopAtSameRound) ? types[Math.floor(round * types.length)] : pick(types);
+  const reached = chance(odds.reachOneServer) ? pick(servers) : undefined;
   return (message) => (message.type === type ? message.dest !== reached : cut(message));
 }
 

@@ -4,6 +4,7 @@ import { openOperation } from '../../simulation/history.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Random } from '../run/random.ts';
 import { type Cut, isolating, noCut, serversOf } from './cuts.ts';
+import { odds } from './odds.ts';
 import { isAnswered, type Route, type Walk } from './walk.ts';
 
 /** Finds a write that too few servers have. */
@@ -15,16 +16,15 @@ export function readWithout(walk: Walk, random: Random, server: NodeId): void {
     return read(walk, random, { cut, order: random.shuffled(servers) });
   };
   if (!without(server) || servers.length < 2) return;
-  // An operation without an answer may show in one read, and not in the next.
   const isInDoubt = walk.world.history.some((call) => call.return === undefined);
-  if (random.chance(isInDoubt ? 0.7 : 0.1))
+  if (random.chance(isInDoubt ? odds.rereadInDoubt : odds.reread))
     without(random.pick(servers.filter((other) => other !== server)));
 }
 
-/** Finds replicas that answer differently. An input may come first, since that is how some protocols fail over. */
+/** Finds replicas that answer differently. */
 export function readByAll(walk: Walk, random: Random): void {
   holdOldMessages(walk, noCut);
-  if (random.chance(0.3))
+  if (random.chance(odds.inputBeforeReads))
     walk.take(random.pick(walk.offers().filter(({ type }) => type === 'input')));
   for (const client of random.shuffled(walk.world.protocol.clients).slice(0, 3))
     if (!openOperation(walk.world, client)) read(walk, random, { client });

@@ -17,6 +17,7 @@ import { checksOf, type Run, runEvents } from '../run/run.ts';
 import { type Stage, stageOf } from '../run/stage.ts';
 import { inVariation } from '../run/variation.ts';
 import { canExplore, Explorer, type Outcome } from './explorer.ts';
+import { odds } from './odds.ts';
 import { preemptions } from './preemptions.ts';
 import { restore, type StoredCorpus, stored } from './stored-corpus.ts';
 import { eventsOf } from './trail.ts';
@@ -174,9 +175,10 @@ export class Fuzzer {
     return outcome;
   }
 
-  /** Some models allow calls to stay open, so stuck walks must not take every turn. */
   #nextWaiting(): readonly [Guided, Outcome] {
-    const order = this.#random.chance(0.7) ? (['stuck', 'new'] as const) : (['new'] as const);
+    const order: Outcome['kind'][] = this.#random.chance(odds.stuckFirst)
+      ? ['stuck', 'new']
+      : ['new'];
     const [other] = this.#waiting.keys();
     const kind = order.find((each) => this.#waiting.has(each)) ?? (other as Outcome['kind']);
     const next = this.#waiting.get(kind) as readonly [Guided, Outcome];

@@ -3,6 +3,7 @@
  * several times, so a walk tends to keep the mix that has reached its first world.
  */
 import type { Random } from '../run/random.ts';
+import { odds } from './odds.ts';
 
 const choices = {
   // The weights of the disturbances.
@@ -13,7 +14,7 @@ const choices = {
   fault: [0, 0.1, 0.7],
   duplicate: [0, 0.3, 1.5],
   release: [0.3, 1, 2],
-  // The probabilities that a phase has a new cut, and that this cut stops one round.
+  // The probabilities that a phase holds other messages than the last, and that it holds all of one type.
   recut: [0.3, 0.6, 1, 1],
   stop: [0, 0.4, 0.4, 0.9],
   // That a phase ends early, or in a reboot, and that a step ends in a crash.
@@ -31,7 +32,7 @@ const choices = {
   reorder: [0.3, 0.3, 1],
   overlap: [0, 0, 0.6],
   write: [0, 0.9, 0.9],
-  // Selects the type of message at which cuts mostly stop an operation.
+  // Selects the type of message at which operations are mostly stopped.
   round: Array.from({ length: 60 }, (_, index) => index / 60),
 };
 
@@ -40,8 +41,9 @@ export type Mix = Readonly<Record<keyof typeof choices, number>>;
 const names = Object.keys(choices) as readonly (keyof Mix)[];
 
 export function drawMix({ chance, pick }: Random, parent: Mix | undefined): Mix {
-  const kept = chance(0.5) ? parent : undefined;
+  const kept = chance(odds.inheritMix) ? parent : undefined;
   const mix: Record<string, number> = {};
-  for (const name of names) mix[name] = kept && chance(0.8) ? kept[name] : pick(choices[name]);
+  for (const name of names)
+    mix[name] = kept && chance(odds.inheritEach) ? kept[name] : pick(choices[name]);
   return mix as Mix;
 }

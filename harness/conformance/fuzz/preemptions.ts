@@ -11,6 +11,7 @@ import type { Random } from '../run/random.ts';
 import { type Cut, isolating, noCut } from './cuts.ts';
 import type { Explorer, Outcome } from './explorer.ts';
 import { read } from './final-reads.ts';
+import { odds } from './odds.ts';
 import type { Place, Walk } from './walk.ts';
 
 /** The steps of one call at which it is stopped, each in a walk of its own. */
@@ -45,14 +46,14 @@ export function* preemptions(explorer: Explorer, random: Random): Generator<Outc
 /** Other clients complete their calls. The client's own call resumes, possibly after timeouts, and a read follows. */
 function overtake(walk: Walk, random: Random, client: NodeId): void {
   const cut = isolating([client]);
-  if (random.chance(0.7)) walk.delay();
+  if (random.chance(odds.delayPreempted)) walk.delay();
   for (let calls = random.pick([1, 1, 2]); calls > 0; calls--) complete(walk, random, cut);
   for (let timeouts = random.pick([0, 1, 3, 5]); timeouts > 0; timeouts--) {
     walk.delay();
     const timers = enabledTimers(walk.world, walk.scope);
     walk.take(random.pick(timers.filter(({ node }) => node === client)));
   }
-  if (random.chance(0.5)) walk.lose(walk.delayed);
+  if (random.chance(odds.losePreempted)) walk.lose(walk.delayed);
   walk.isReleased = () => true;
   if (walk.proceed((world) => !openOperation(world, client), walk.callEventsMax))
     read(walk, random);
@@ -64,7 +65,7 @@ function begin(walk: Walk, { pick }: Random, preferred?: 'reads' | 'writes'): No
 }
 
 function complete(walk: Walk, random: Random, cut: Cut): void {
-  const client = begin(walk, random, random.chance(0.8) ? 'writes' : undefined);
+  const client = begin(walk, random, random.chance(odds.otherCallWrites) ? 'writes' : undefined);
   if (client !== undefined)
     walk.proceed((world) => !openOperation(world, client), walk.callEventsMax, { cut });
 }

@@ -126,6 +126,7 @@ export function checkDatabaseOptions(url: string, options: DatabaseOptions | und
     throw new TypeError('env.database needs the option reset: the commands that clean the data');
   checkOptions(options, {
     reset: ['a string', isString],
+    disposable: aBoolean,
     faults: someOf(['disconnect', 'partition']),
   });
 }
@@ -139,6 +140,7 @@ export function checkTest(test: Test): void {
     checkOptions(test.spec, {
       file: ['a path', isString],
       unlogged: ['a list of action names', listOf(isString)],
+      unloggedMax: atLeast(0),
     });
   }
   for (const [method, args] of Object.entries(test.calls ?? {})) {

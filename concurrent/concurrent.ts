@@ -3,7 +3,8 @@
  * specification. docs/api.md lists every export.
  */
 
-export { assertConcurrent, checkConcurrent, type Result } from './check.ts';
+export { assertConcurrent, checkConcurrent } from './check.ts';
+export type { Result } from './result.ts';
 export { type DriveOptions, type DriveOutcome, type Driver, driveBySpec } from './drive.ts';
 export type {
   Calls,

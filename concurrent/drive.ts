@@ -76,6 +76,7 @@ export async function driveBySpec(
   const spec = await (await loadTla()).openBehaviours(file);
   return withControl(async (control) => {
     const seen = new Set<string>();
+    const actions = new Set<string>();
     const paths: Path[] = [{ moves: [], states: spec.initial }];
     for (let runs = 1; runs <= paths.length; runs++) {
       if (runs > runsMax)
@@ -85,7 +86,7 @@ export async function driveBySpec(
           story: `There are more than ${runsMax} behaviours. Raise runs, or lower depth.`,
         };
       const path = paths[runs - 1]!;
-      const result = await new DriveRun(control, spec).play(create, path);
+      const result = await new DriveRun(control, spec, actions).play(create, path);
       if ('verdict' in result)
         return { verdict: result.verdict, runs, story: `${describe(path)}\n\n${result.explain()}` };
       const key = cover === 'edges' ? spec.key(result) : undefined;
@@ -99,12 +100,13 @@ export async function driveBySpec(
       for (const move of spec.moves(result))
         paths.push({ moves: [...path.moves, move], states: move.states });
     }
-    if (paths.length > 1) return { verdict: 'ok', runs: paths.length };
-    return {
-      verdict: 'vacuous',
-      runs: 1,
-      story: `No action of ${spec.module} is enabled in the initial state.`,
-    };
+    for (const { moves } of paths.slice(1)) actions.delete(moves.at(-1)!.action);
+    if (paths.length > 1 && actions.size === 0) return { verdict: 'ok', runs: paths.length };
+    const story =
+      paths.length === 1
+        ? `No action of ${spec.module} is enabled in the initial state.`
+        : `Never played: ${[...actions].join(', ')}. Raise depth, or remove from the driver what ${spec.module} cannot do.`;
+    return { verdict: 'vacuous', runs: paths.length, story };
   });
 }
 
@@ -119,9 +121,12 @@ class DriveRun {
   readonly #spec: Behaviours;
   /** The calls of `pass` that have not finished, with the times at which they do. */
   readonly #passes: { readonly until: number; resolve(): void }[] = [];
+  /** Collects the names of the driver's actions. */
+  readonly #actions: Set<string>;
   #finding: Finding | undefined;
 
-  constructor(control: Control, spec: Behaviours) {
+  constructor(control: Control, spec: Behaviours, actions: Set<string>) {
+    this.#actions = actions;
     this.#control = control;
     this.#spec = spec;
   }
@@ -142,6 +147,7 @@ class DriveRun {
       const driver = await this.#create(create);
       if (driver === undefined)
         return this.#finding ?? unknown('create', 'The driver was never created.');
+      for (const action of Object.keys(driver.actions)) this.#actions.add(action);
       for (const { action, args } of path.moves) {
         if (typeof driver.actions[action] !== 'function')
           throw new TypeError(`the driver has no action ${action}`);

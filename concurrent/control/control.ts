@@ -43,6 +43,8 @@ export class Control {
   /** The substitutes for I/O, once a run has hosts or databases. */
   lookupIo: Lookup | undefined;
   readonly imports = new Imports(() => this.owner !== undefined && this.isLoaderRunning());
+  /** Real work that ends the check. */
+  readonly finishers: (() => Promise<unknown>)[] = [];
   /** The work on the thread pool that the current turn has started. */
   readonly #computations: Promise<() => void>[] = [];
   readonly #owners = new AsyncLocalStorage<Owner | undefined>();
@@ -222,5 +224,6 @@ export async function withControl<T>(body: (control: Control) => Promise<T>): Pr
     return await body(control);
   } finally {
     control.release();
+    for (const finish of control.finishers) await finish();
   }
 }

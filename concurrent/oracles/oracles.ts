@@ -24,7 +24,7 @@ export interface Oracles {
 /** Throws if a file cannot be loaded, or if the calls are not operations of the object. */
 export async function openOracles(test: Test): Promise<Oracles> {
   const { spec } = test;
-  const checkTrace = spec && (await (await loadTla()).openTraceChecker(spec.file, spec.unlogged));
+  const checkTrace = spec && (await (await loadTla()).openTraceChecker(spec));
   const given =
     typeof test.object === 'string' ? await (await loadTla()).openObject(test.object) : test.object;
   if (given !== undefined) checkSignatures(test, given);
@@ -35,8 +35,11 @@ export async function openOracles(test: Test): Promise<Oracles> {
       const { finding, open } = recording;
       if (finding !== undefined) return finding;
       const object = objectOf(recording);
+      if (recording.trace.length > 0) recording.tried.add('spec');
+      if (object && recording.history.some(({ outcome }) => outcome === 'ok'))
+        recording.tried.add('object');
       return (
-        checkTrace?.(recording.trace) ??
+        checkTrace?.(recording) ??
         (object && checkHistory(recording, object)) ??
         (open.size > 0 ? checkWaiting(recording, object) : undefined)
       );
@@ -50,6 +53,8 @@ function checkSignatures(test: Test, object: AnyObject | (new () => object)): vo
   const calls = signaturesOf(test).filter(({ type }) => type !== 'sleep');
   if (typeof object === 'function') {
     const model = new object();
+    if ('initial' in model && 'apply' in model && 'describe' in model)
+      throw new TypeError(`object: write ${object.name}(), which creates the sequential object`);
     const missing = calls.find(({ type }) => typeof Reflect.get(model, type) !== 'function');
     if (missing !== undefined)
       throw new TypeError(`the class ${object.name} has no method ${missing.type}`);

@@ -15,6 +15,8 @@ import { show } from '../../harness/tla/values/print.ts';
 import { readTrace } from '../../harness/validation/trace/trace.ts';
 import { validate } from '../../harness/validation/trace/validate.ts';
 import { type Finding, unknown, violation } from '../finding.ts';
+import type { Test } from '../options.ts';
+import type { Recording } from '../run/recording.ts';
 
 function inThisRealm(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
@@ -43,20 +45,23 @@ export async function openObject(file: string): Promise<AnyObject> {
 const acceptedMax = 10_000;
 
 /** Returns a function that validates the lines of a trace. */
-export async function openTraceChecker(
-  file: string,
-  unlogged: readonly string[] = [],
-): Promise<(lines: readonly string[]) => Finding | undefined> {
+export async function openTraceChecker({
+  file,
+  unlogged = [],
+  unloggedMax,
+}: NonNullable<Test['spec']>): Promise<(recording: Recording) => Finding | undefined> {
   const spec = await openSpec(file);
-  const header = JSON.stringify({ trace: 'lockstep', version: 1, unlogged });
+  const header = JSON.stringify({ trace: 'lockstep', version: 1, unlogged, unloggedMax });
   const accepted = new Set<string>();
-  return (lines) => {
+  return ({ trace: lines, remarks }) => {
     const text = [header, ...lines].join('\n');
     if (accepted.has(text)) return undefined;
-    const { failure, error } = validate(spec, readTrace(text, spec, 'steps'));
+    const { failure, error, unchecked } = validate(spec, readTrace(text, spec, 'steps'));
     if (error !== undefined) return unknown('spec', error);
     if (failure?.kind === 'evaluation') return unknown('spec', failure.story);
     if (failure !== undefined) return { ...violation('spec', failure.story), line: failure.line };
+    if (unchecked.length > 0)
+      remarks.push(`A finite run cannot check ${unchecked.join(', ')} of ${spec.module}.`);
     if (accepted.size < acceptedMax) accepted.add(text);
     return undefined;
   };

@@ -34,12 +34,16 @@ export function createEnv(
         const text = `env.assert at ${sourceLine()} was given a promise or a function, which is always true`;
         return recording.refuse(new TypeError(text));
       }
+      if (!recording.isClosed || recording.isCleaningUp) recording.tried.add('env.assert');
       if (condition) return;
       note(() => `  FAILED: ${message}`);
       // Shrinking changes the numbers in a message.
-      recording.fail(
-        violation(`assert ${message.replace(/\d+(,\d+)*/g, '')}`, `Assertion failed: ${message}`),
+      const finding = violation(
+        `assert ${message.replace(/\d+(,\d+)*/g, '')}`,
+        `Assertion failed: ${message}`,
       );
+      recording.fail(finding);
+      if (recording.isCleaningUp) recording.finding ??= finding;
     },
     step(action, ...args) {
       if (recording.isClosed) return;

@@ -14,7 +14,7 @@ import { unknown } from '../finding.ts';
 import type { Fault, WrapOptions } from '../options.ts';
 import { Handles, isLocal } from './handles.ts';
 import type { RealRequests } from './real-requests.ts';
-import type { Recording } from './recording.ts';
+import { faultName, type Recording } from './recording.ts';
 import type { Scheduler } from './scheduler.ts';
 import { watched } from './watched-promise.ts';
 
@@ -66,6 +66,8 @@ export class Requests {
   /** Objects that a target returned. They may be handles, such as connections, whose identity matters. */
   readonly #returned = new Set<unknown>();
   readonly #handles: Handles;
+  /** The name that each set of options was given with. */
+  readonly #targets = new Map<WrapOptions, string>();
   #total = 0;
 
   constructor(parts: RunParts) {
@@ -85,6 +87,8 @@ export class Requests {
     checkWrapOptions(given);
     // The copy also identifies the lane of an ordered target.
     const options = { ...given };
+    this.#targets.set(options, name);
+    this.#parts.recording.declareFaults(name, options.faults);
     this.#parts.recording.hasRealTarget ||= options.real === true;
     const send = this.#send.bind(this);
     if (typeof target === 'function') {
@@ -178,7 +182,11 @@ export class Requests {
         'effect',
         `e${id}`,
         (fault) => (fault === undefined ? this.#succeed(request) : this.#inject(request, fault)),
-        { faults: options.faults, lane: options.ordered ? options : undefined },
+        {
+          faults: options.faults,
+          target: this.#targets.get(options),
+          lane: options.ordered ? options : undefined,
+        },
       );
     });
     return watched(promise, (key) => this.#suspect(request, key));
@@ -228,6 +236,7 @@ export class Requests {
   #inject(request: Request, fault: Fault): void {
     const { recording, scheduler } = this.#parts;
     recording.hasRace = true;
+    recording.tried.add(faultName(this.#targets.get(request.options)!, fault));
     this.faultedCalls.add(request.owner.call);
     this.#note(request, () => `FAULT: ${fault}`);
     const fail = () => {

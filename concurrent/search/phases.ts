@@ -2,6 +2,7 @@
  * Places the faults and long delays of a run with hosts or databases. They are possible at every step, so a choice among
  * equals would spend them all on the first handshake. Each gets a random position in the expected length of the run instead.
  */
+import type { Accounts } from '../accounts.ts';
 import type { Event } from '../run/events.ts';
 import { outageStepsMax } from '../run/scheduler.ts';
 import { among } from './programs.ts';
@@ -11,6 +12,7 @@ export function phases(
   random: () => number,
   faultsMax: number,
   length: number,
+  accounts: Accounts | undefined,
 ): (rare: readonly Event[], step: number) => Event | undefined {
   const positions = (count: number): number[] =>
     Array.from({ length: count }, () => random() * length).sort((a, b) => a - b);
@@ -34,7 +36,10 @@ export function phases(
       const events = step > (steps[0] ?? Infinity) ? rare.filter((one) => one.kind === kind) : [];
       if (events.length === 0) continue;
       steps.shift();
-      return among(random, events);
+      const owed = events.filter(
+        ({ target, hostFault }) => hostFault && accounts?.isOwed(target!, hostFault),
+      );
+      return among(random, owed.length > 0 ? owed : events);
     }
     return undefined;
   };

@@ -6,6 +6,7 @@ import { causesOf, errorText } from '../data.ts';
 import { uncaught } from '../finding.ts';
 import type { HostFault } from '../options.ts';
 import type { Event } from '../run/events.ts';
+import { faultName } from '../run/recording.ts';
 import type { Connection } from './connection.ts';
 import { type HostProcesses, hostDown } from './host.ts';
 import type { Network } from './network.ts';
@@ -38,6 +39,11 @@ export class Faults {
     this.#sockets = sockets;
   }
 
+  add(target: Target): void {
+    this.targets.push(target);
+    this.#world.parts.recording.declareFaults(target.machine.name, target.faults);
+  }
+
   /** The name of a host that has yet to recover. */
   get unrecovered(): string | undefined {
     return this.targets.find((one) => this.#recovering.has(one) || one.host?.isStarting)?.machine
@@ -49,11 +55,13 @@ export class Faults {
     return this.targets.flatMap((target, at) =>
       target.faults
         .filter((fault) => this.#isPossible(target, fault))
-        .map((fault) =>
-          this.#event('fault', `f${at}.${allHostFaults.indexOf(fault)}`, () => {
+        .map((fault) => ({
+          target: target.machine.name,
+          hostFault: fault,
+          ...this.#event('fault', `f${at}.${allHostFaults.indexOf(fault)}`, () => {
             for (const struck of this.inject(target, fault)) this.#offerRecovery(struck);
           }),
-        ),
+        })),
     );
   }
 
@@ -70,6 +78,7 @@ export class Faults {
     const { machine } = target;
     this.#hasInjected = true;
     this.#world.parts.recording.hasRace = true;
+    this.#world.parts.recording.tried.add(faultName(machine.name, fault));
     this.#note(target, `FAULT: ${fault}`);
     if (fault === 'partition') {
       this.#network.isolate(machine);

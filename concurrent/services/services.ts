@@ -5,7 +5,8 @@ import type { Control } from '../control/control.ts';
 import { unknown } from '../finding.ts';
 import type { DatabaseOptions, Host, HostOptions } from '../options.ts';
 import type { Requests, RunParts } from '../run/requests.ts';
-import { Bridge } from './databases/bridge.ts';
+import { Bridge, within } from './databases/bridge.ts';
+import { Ownership } from './databases/ownership.ts';
 import { openPostgres } from './databases/postgres.ts';
 import { openRedis } from './databases/redis.ts';
 import type { Server } from './databases/server.ts';
@@ -13,15 +14,18 @@ import { Disk } from './disk.ts';
 import { divertMethods, ioSubstitute, type Simulation } from './diversions.ts';
 import { Faults } from './faults.ts';
 import { HostProcesses } from './host.ts';
-import { Network } from './network.ts';
+import { isLoopback, Network } from './network.ts';
 import { Sockets } from './sockets.ts';
 import { World } from './world.ts';
 
 /** What the runs of one check share. */
 interface Shared {
   current: Simulation | undefined;
-  readonly servers: Map<string, Server>;
+  readonly servers: Map<string, { readonly server: Server; readonly ownership: Ownership }>;
 }
+
+/** A server that does not answer must not keep the check from ending. */
+const lastQueriesMillis = 3000;
 
 const checks = new WeakMap<Control, Shared>();
 
@@ -43,6 +47,8 @@ export class Services implements Simulation {
   readonly #random: () => number;
   readonly #disks = new Map<unknown, Disk>();
   readonly #bridges: Bridge[] = [];
+  /** The named databases of each server. */
+  readonly #named = new Map<string, Set<string>>();
 
   constructor(parts: RunParts, requests: Requests, seed: number) {
     this.world = new World(parts, requests);
@@ -80,7 +86,7 @@ export class Services implements Simulation {
       },
       recover: () => this.faults.recover(target),
     };
-    this.faults.targets.push(target);
+    this.faults.add(target);
     this.#disks.set(host, disk);
     await processes.start();
     return host;
@@ -94,18 +100,25 @@ export class Services implements Simulation {
       const opened = control.outside(() =>
         (url.startsWith('redis') ? openRedis : openPostgres)(url),
       );
-      servers.set(url, opened);
-      control.onRelease(() => opened.close());
+      const ownership = new Ownership(opened);
+      servers.set(url, { server: opened, ownership });
+      control.finishers.push(() =>
+        within(lastQueriesMillis, ownership.noteLeftovers()).then(() => opened.close()),
+      );
     }
-    const server = servers.get(url)!;
+    const { server, ownership } = servers.get(url)!;
+    const { host, port } = server.address;
+    const place = `${isLoopback(host) ? '' : host} ${port}`;
+    const named = this.#named.get(place) ?? new Set();
+    this.#named.set(place, named);
     const number = this.network.named(server.name) ? this.#bridges.length + 1 : '';
     const machine = this.network.add({ name: server.name + number }, server.address);
     const bridge = new Bridge(this.world, this.network, machine, server);
     this.#bridges.push(bridge);
-    this.faults.targets.push({ machine, faults: options.faults ?? [] });
+    this.faults.add({ machine, faults: options.faults ?? [] });
     recording.hasRealTarget = true;
     recording.stepCost = 8;
-    await bridge.reset(options.reset);
+    await bridge.reset(options.reset, named, options.disposable ? undefined : ownership);
   }
 
   async close(): Promise<void> {

@@ -117,3 +117,33 @@ describe('shrinking', () => {
     expect((await check({ ...options, atEnd: () => false })).calls).toBe(1);
   });
 });
+
+describe('a limit is not a violation', () => {
+  const once = { calls: { act: {} }, clients: 1, callsMax: 1, stepsMax: 500, shrink: false };
+
+  test('for a call that needs more steps', async () => {
+    const create = (env: Env) => ({ act: () => work(env, 3000) });
+    expect(summary(await check({ ...once, create }))).toMatch(/^\[unknown].*Raise stepsMax/);
+  });
+
+  test('for a call of any length that still makes new requests', async () => {
+    const create = (env: Env) => ({
+      async act() {
+        for (let row = 0; row < 1e9; row++) await env.work(`row ${row}`);
+      },
+    });
+    expect(summary(await check({ ...once, create }))).toMatch(/^\[unknown].*new requests/);
+  });
+
+  test('for background work that outlasts the wait before atEnd', async () => {
+    const create = () => {
+      let left = 300;
+      const act = (): void => void (--left > 0 && setImmediate(act));
+      return { act, isDone: () => left === 0 };
+    };
+    expect(summary(await check({ ...once, create, atEnd: ({ isDone }) => isDone() }))).toMatch(
+      /^\[unknown].*Await that work/,
+    );
+    expect((await check({ ...once, create, atEnd: () => false })).kind).toBe('atEnd');
+  });
+});

@@ -6,55 +6,12 @@ import { integer, pgTable } from 'drizzle-orm/pg-core';
 import { Redis } from 'ioredis';
 import { Kysely, PostgresDialect } from 'kysely';
 import pg from 'pg';
-import { beforeAll, describe, expect, test } from 'vitest';
-import type { DatabaseOptions, Env, Options } from '../../concurrent/concurrent.ts';
+import { describe, expect, test } from 'vitest';
 import { expiringLockTest } from '../../examples/services/expiring-lock.ts';
 import { transactionTest } from '../../examples/services/transaction.ts';
-import {
-  type Database,
-  isInstalled,
-  startPostgres,
-  startRedis,
-} from '../../scripts/dev/bench/databases.ts';
-import { check, expectBugAndFix, simulate, sleep, summary } from './support.ts';
-
-let url = '';
-
-function serve(start: () => Promise<Database>): void {
-  beforeAll(async () => {
-    const database = await start();
-    url = database.url;
-    return database.close;
-  });
-}
-
-type Add = () => Promise<unknown>;
-
-/** Two clients increment one counter. */
-async function count(
-  database: DatabaseOptions,
-  open: (env: Env) => Add | Promise<Add>,
-  more: Partial<Options<{ add: Add }>> = {},
-): Promise<string> {
-  const create = (env: Env) =>
-    env.database(url, database).then(async () => ({ add: await open(env) }));
-  const object = class {
-    n = 0;
-    add = () => ++this.n;
-  };
-  return summary(
-    await check({
-      create,
-      object,
-      calls: { add: {} },
-      clients: 2,
-      callsMax: 1,
-      runs: 15,
-      shrink: false,
-      ...more,
-    }),
-  );
-}
+import { isInstalled, startPostgres, startRedis } from '../../scripts/dev/bench/databases.ts';
+import { type Add, count, serve, url } from './servers.ts';
+import { expectBugAndFix, simulate, sleep } from './support.ts';
 
 describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
   serve(startPostgres);

@@ -130,7 +130,7 @@ describe('faults that the scheduler injects', () => {
           return { get: () => get().catch((error) => ++failures && Promise.reject(error)) };
         },
         calls: { get: {} },
-        atEnd: get,
+        atEnd: async () => void (await get()),
         earlyTimersMax: 0,
         runs: 20,
       });

@@ -8,7 +8,8 @@ import { unknown } from '../../finding.ts';
 import type { Accept, Connection } from '../connection.ts';
 import type { Network } from '../network.ts';
 import { excerpt, type Machine, type Origin, Process, type World } from '../world.ts';
-import { Backlog, type Clock, type Request, type Server, type Session } from './server.ts';
+import type { Ownership } from './ownership.ts';
+import { Backlog, type Clock, Refusal, type Request, type Server, type Session } from './server.ts';
 
 /** How long a request may take before the server is asked whether it is blocked. */
 const askAfterMillis = 3;
@@ -28,7 +29,7 @@ interface Link {
 }
 
 /** Resolves to whether the work finished in time. */
-function within(millis: number, work: Promise<unknown>): Promise<boolean> {
+export function within(millis: number, work: Promise<unknown>): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(resolve, millis, false);
     work.then(() => resolve(true), reject).finally(() => clearTimeout(timer));
@@ -40,6 +41,7 @@ const allIdle = (sessions: readonly Session[]): Promise<unknown> =>
 
 export class Bridge {
   readonly #world: World;
+  readonly #network: Network;
   readonly #server: Server;
   readonly #process: Process;
   readonly #links = new Set<Link>();
@@ -49,16 +51,15 @@ export class Bridge {
     this.#world = world;
     this.#server = server;
     this.#process = new Process(machine);
-    network.listen<Accept>(this.#process, server.address.port, (connection) =>
-      this.#accept(connection),
-    );
+    this.#network = network;
   }
 
   get #sessions(): readonly Session[] {
     return [...this.#links].map(({ session }) => session);
   }
 
-  reset(commands: string): Promise<void> {
+  /** The code can connect once this has succeeded. */
+  reset(commands: string, named: Set<string>, ownership: Ownership | undefined): Promise<void> {
     const { control, recording } = this.#world.parts;
     const clock: Clock = {
       now: () => control.enter(noCall, Date.now),
@@ -73,13 +74,21 @@ export class Bridge {
         return () => clearTimeout(timer);
       },
     };
+    const reset = async (): Promise<void> => {
+      const { database, address } = this.#server;
+      await this.#server.reset(commands, { clock, named: named.add(database) });
+      this.#network.listen<Accept>(this.#process, address.port, (one) => this.#accept(one));
+    };
     return new Promise((resolve, reject) => {
       const fail = (cause: unknown): void =>
         reject(
-          new Error(`${this.#server.name} could not be reset: ${errorText(cause)}`, { cause }),
+          new Error(
+            `${this.#server.name} could not be reset: ${Object(cause).message || errorText(cause)}`,
+            { cause },
+          ),
         );
       const outcome = control.outside(() =>
-        this.#server.reset(commands, clock).then(
+        (ownership?.guard(reset) ?? reset()).then(
           () => resolve,
           (cause) => () => fail(cause),
         ),
@@ -143,7 +152,7 @@ export class Bridge {
     const [request] = link.queue;
     if (request === undefined) return;
     link.state = 'started';
-    this.#perform(request.text ?? 'a handshake', async () => request.start());
+    this.#perform(request.text ?? 'a connection', async () => request.start());
   }
 
   /** Does real work, and holds the run until the server is at rest. */
@@ -157,6 +166,8 @@ export class Bridge {
       advice: 'Does another program use the database?',
       describe,
       deliver: (hasFailed, error) => {
+        if (error instanceof Refusal)
+          return recording.overrule(unknown('not simulated', `${describe()}: ${error.message}`));
         if (hasFailed)
           return recording.overrule(unknown('real client', `${describe()}: ${errorText(error)}`));
         // The request that released a lock precedes those that waited for it.

@@ -4,7 +4,7 @@
  */
 import type { Address } from '../network.ts';
 import { excerpt } from '../world.ts';
-import { type Backlog, type Request, Session } from './server.ts';
+import { type Backlog, type Request, type RunContext, requireNamed, Session } from './server.ts';
 
 export interface Settings {
   /** The user of the test's URL, if it is a superuser. */
@@ -15,6 +15,7 @@ export interface Settings {
 
 /** The codes of SSLRequest and GSSENCRequest. */
 const encryptionRequests = [80_877_103, 80_877_104];
+const cancelRequest = 80_877_102;
 /** AuthenticationOk and AuthenticationSASLFinal, after which the server goes on by itself. */
 const finalAuthentication = [0, 12];
 const sync = Buffer.from('S\0\0\0\x04');
@@ -51,6 +52,7 @@ function shortened(sql: string): string {
 
 export class PostgresSession extends Session {
   readonly #settings: Settings;
+  readonly #run: RunContext;
   readonly #prepared = new Map<string, string>();
   #batch: Buffer[] = [];
   /** A request that ends in Flush has no ReadyForQuery, so its answers are counted. */
@@ -62,8 +64,9 @@ export class PostgresSession extends Session {
   #isPolling = false;
   #rows = 0;
 
-  constructor(address: Address, settings: Settings) {
+  constructor(address: Address, settings: Settings, run: RunContext) {
     super(address);
+    this.#run = run;
     this.#settings = settings;
   }
 
@@ -126,7 +129,11 @@ export class PostgresSession extends Session {
 
   /** The server looks for a deadlock after a second. Only a superuser may shorten that. */
   #startup(message: Buffer): Buffer {
-    if (!message.includes(`user\0${this.#settings.superuser}\0`)) return message;
+    if (message.readInt32BE(4) === cancelRequest) return message;
+    const pairs = message.toString('utf8', 8).matchAll(/([^\0]+)\0([^\0]*)\0/g);
+    const { user = '', database } = Object.fromEntries([...pairs].map((pair) => pair.slice(1)));
+    requireNamed(this.#run.named, database || user);
+    if (user !== this.#settings.superuser) return message;
     const longer = Buffer.concat([
       message.subarray(0, -1),
       Buffer.from('deadlock_timeout\x001\0\0'),

@@ -2,7 +2,8 @@
 import type { Client } from 'pg';
 import { realProcess } from '../../control/globals.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
-import type { Server } from './server.ts';
+import { countRows } from './postgres-tables.ts';
+import type { RunContext, Server } from './server.ts';
 
 /** `pg` is an optional peer dependency. Node's own `require` loads it, whatever the test runner mocks. */
 function clientFor(url: string): Client {
@@ -35,9 +36,13 @@ const blockersQuery = {
 const settingsQuery = `select usename as "superuser" from pg_user where usename = current_user and usesuper;
   select name from pg_settings where name ~ '^(lock|statement|transaction|idle_in_transaction_session)_timeout$' and setting <> '0'`;
 
+/** The type of another user's connection is hidden. */
+const connectionsQuery = `select from pg_stat_activity where datname = current_database() and usesysid is not null
+  and coalesce(backend_type, 'client backend') = 'client backend'`;
+
 export function openPostgres(url: string): Server {
   const admin = clientFor(url).on('error', () => {});
-  const { host, port } = admin;
+  const { host, port, database = '' } = admin;
   const address = host.startsWith('/')
     ? { host: 'localhost', port: `${host}/.s.PGSQL.${port}` }
     : { host, port: `tcp ${port}` };
@@ -48,19 +53,27 @@ export function openPostgres(url: string): Server {
     settings.realTimeout = timeouts!.rows[0]?.name;
   });
   const sessions: PostgresSession[] = [];
+  let run: RunContext;
   return {
     name: 'postgres',
     address,
+    database,
+    async usage() {
+      await ready;
+      const { rowCount } = await admin.query(connectionsQuery);
+      return { size: await countRows(admin), unit: 'row', connections: rowCount! };
+    },
     get realTimeout() {
       return settings.realTimeout;
     },
-    async reset(commands) {
+    async reset(commands, context) {
+      run = context;
       sessions.length = 0;
       await ready;
       await admin.query(commands);
     },
     connect() {
-      sessions.push(new PostgresSession(address, settings));
+      sessions.push(new PostgresSession(address, settings, run));
       return sessions.at(-1)!;
     },
     async areBlocked(busy) {

@@ -2,12 +2,15 @@
  * Puts the expiry of Redis keys on the virtual clock. A key's deadline is stored as its virtual time plus three centuries,
  * so the server never removes it, and a virtual timer does. Scripts set deadlines too, so the translation is in Lua.
  */
+import { scriptGuard } from './redis-scope.ts';
 import type { Word } from './resp.ts';
+import type { RunContext } from './server.ts';
 
 const offsetMillis = 1e13;
 
 /** Shadows `redis` in a script. The last argument is the virtual time. It is one line, so errors keep their line numbers. */
-const prelude = `
+const prelude = (named: Iterable<string>): string =>
+  `
 local redis = (function(real, now)
   local units = { EX = 1000, PX = 1, EXAT = 1000, PXAT = 1 }
   local kinds = { EXPIRE = 'EX', PEXPIRE = 'PX', EXPIREAT = 'EXAT', PEXPIREAT = 'PXAT', SETEX = 'EX', PSETEX = 'PX' }
@@ -21,6 +24,7 @@ local redis = (function(real, now)
   local function translated(call) return function(...)
     local words = { ... }
     local name = string.upper(words[1])
+    ${scriptGuard(named)}
     if name == 'TIME' then return { tostring(math.floor(now / 1000)), tostring(now % 1000 * 1000) } end
     if queries[name] and #words == 2 then
       local time, kind = call('PEXPIRETIME', words[2]), queries[name]
@@ -45,19 +49,20 @@ end)(redis, tonumber(table.remove(ARGV)));`.replace(/\s+/g, ' ');
 export function timed(
   name: string,
   words: readonly Word[],
-  now: number,
+  { clock, named }: RunContext,
 ): readonly Word[] | undefined {
+  const now = clock.now();
   if (/^EVAL(_RO)?$/.test(name))
     return [
       name,
-      String(words[1]).replace(/^(#!.*\n)?/, (first) => first + prelude),
+      String(words[1]).replace(/^(#!.*\n)?/, (first) => first + prelude(named)),
       ...words.slice(2),
       now,
     ];
   const isTimed =
     name === 'SET' ? words.length > 4 : /^(TIME|GETEX|P?(TTL|SETEX|EXPIRE(AT|TIME)?))$/.test(name);
   return isTimed
-    ? ['EVAL', `${prelude} return redis.pcall(unpack(ARGV))`, 0, ...words, now]
+    ? ['EVAL', `${prelude(named)} return redis.pcall(unpack(ARGV))`, 0, ...words, now]
     : undefined;
 }
 

@@ -2,24 +2,40 @@
 import { createHash } from 'node:crypto';
 import type { Address } from '../network.ts';
 import { excerpt } from '../world.ts';
+import { databaseOf, databasesOf, stoppedScript } from './redis-scope.ts';
 import { expire, timed, timeoutOf } from './redis-time.ts';
 import { encode, type Message, Reader, type Word } from './resp.ts';
-import { type Backlog, type Clock, type Request, type Server, Session } from './server.ts';
+import {
+  type Backlog,
+  Refusal,
+  type Request,
+  type RunContext,
+  requireNamed,
+  type Server,
+  Session,
+} from './server.ts';
 
 const handshakes = /^(HELLO|AUTH|CLIENT|INFO|SELECT|QUIT)$/;
 /** These read the real clock, or do not have one answer for each request. */
 const unsupported =
-  /^(FCALL|HP?EXPIRE|H[GS]ETEX|MONITOR|P?SYNC|WAIT|MIGRATE|CLIENT (REPLY|PAUSE))/i;
+  /^(FCALL|HP?EXPIRE|H[GS]ETEX|MONITOR|P?SYNC|WAIT|MIGRATE|REPLICAOF|SLAVEOF|CLIENT (REPLY|PAUSE))/i;
 const marker = 'lockstep-poll';
 
 /** What the sessions of one run share. */
-interface Run {
-  readonly clock: Clock;
+interface Run extends RunContext {
   readonly admin: RedisSession;
   /** By their hashes. Each run starts with an empty script cache. */
   readonly scripts: Map<string, Word>;
-  readonly databases: Set<string>;
+  /** A database that a script was kept from using. */
+  strayedTo?: string | undefined;
   hasNewDeadlines: boolean;
+}
+
+/** FLUSHALL, for the named databases only. */
+function flushAll({ named }: Run): readonly Word[] {
+  const script =
+    "for _, one in ipairs(ARGV) do redis.call('SELECT', one) redis.call('FLUSHDB') end return { ok = 'OK' }";
+  return ['EVAL', script, 0, ...named];
 }
 
 class RedisSession extends Session {
@@ -28,7 +44,10 @@ class RedisSession extends Session {
   readonly #requests = new Reader();
   readonly #answers = new Reader();
   #last: Message | undefined;
+  /** The selected database. A SELECT within MULTI may be discarded, so it does not count. */
   #database = '0';
+  #selecting: string | undefined;
+  #hasScripts = false;
   #isSubscriber = false;
   #isPolling = false;
   #isInTransaction = false;
@@ -65,7 +84,7 @@ class RedisSession extends Session {
       const text = excerpt([name, ...shown].join(' '));
       const start = async (): Promise<void> => {
         if (unsupported.test(text) || bytes[0] !== '*'.charCodeAt(0))
-          throw new Error('this command is not simulated');
+          throw new Refusal('this command is not simulated');
         if (this.id === 0) await this.logIn();
         this.#isSubscriber ||= /^(\w*SUBSCRIBE|CLIENT TRACKING)/i.test(text);
         this.#start(name, words);
@@ -90,6 +109,9 @@ class RedisSession extends Session {
           .slice(0, 12)
           .map((word) => excerpt(word))
           .join(' ');
+      if (this.#hasScripts)
+        this.#run().strayedTo ??= stoppedScript.exec(message.bytes.toString('latin1'))?.[1];
+      if (this.#selecting !== undefined && this.result === 'OK') this.#database = this.#selecting;
       this.#last = message;
       this.#cancelTimeout?.();
       this.complete();
@@ -98,6 +120,11 @@ class RedisSession extends Session {
 
   #start(name: string, words: readonly Word[]): void {
     const run = this.#run();
+    for (const used of databasesOf(name, words, this.#database)) requireNamed(run.named, used);
+    this.#selecting = name === 'SELECT' ? String(words[1]) : undefined;
+    this.#hasScripts ||= name.startsWith('EVAL');
+    if (name === 'RESET') this.#database = '0';
+    if (name === 'FLUSHALL') return this.send(encode(flushAll(run)));
     if (name.startsWith('EVALSHA')) {
       const script = run.scripts.get(String(words[1]).toLowerCase());
       if (script !== undefined) return this.#start(name.replace('SHA', ''), words.with(1, script));
@@ -120,10 +147,8 @@ class RedisSession extends Session {
           0,
         ]),
       );
-    if (name === 'SELECT') this.#database = String(words[1]);
     if (/^(MULTI|EXEC|DISCARD|RESET)$/.test(name)) this.#isInTransaction = name === 'MULTI';
-    const translated = timed(name, words, run.clock.now());
-    if (translated !== undefined) run.databases.add(this.#database);
+    const translated = timed(name, words, run);
     run.hasNewDeadlines ||= translated !== undefined || name === 'EXEC';
     this.result = '';
     this.send(encode(translated ?? this.#withVirtualTimeout(name, words)));
@@ -148,7 +173,7 @@ class RedisSession extends Session {
 export function openRedis(text: string): Server {
   const url = new URL(text);
   const address = { host: url.hostname.replace(/[[\]]/g, ''), port: `tcp ${url.port || 6379}` };
-  const database = url.pathname.slice(1) || '0';
+  const database = databaseOf(url);
   let run: Run;
   let cancelExpiry: (() => void) | undefined;
   const connect = (): RedisSession => new RedisSession(address, url, () => run);
@@ -158,7 +183,7 @@ export function openRedis(text: string): Server {
       throw new Error('Redis 7 or later is needed');
   });
   const expireKeys = async (): Promise<string | undefined> => {
-    const [first, ...keys] = await admin.ask(...expire(run.clock.now(), run.databases));
+    const [first, ...keys] = await admin.ask(...expire(run.clock.now(), run.named));
     const time = Number(first);
     run.hasNewDeadlines = false;
     cancelExpiry?.();
@@ -168,19 +193,26 @@ export function openRedis(text: string): Server {
   return {
     name: 'redis',
     address,
-    async reset(commands, clock) {
-      run = {
-        clock,
-        admin,
-        scripts: new Map(),
-        databases: new Set([database]),
-        hasNewDeadlines: false,
-      };
+    database,
+    async usage() {
+      await ready;
+      await admin.ask('SELECT', database);
+      const clients = String(await admin.ask('CLIENT', 'LIST', 'TYPE', 'normal'));
+      const connections = clients.split(` db=${database} `).length - 1;
+      return { size: Number(await admin.ask('DBSIZE')), unit: 'key', connections };
+    },
+    async reset(commands, context) {
+      run = { ...context, admin, scripts: new Map(), hasNewDeadlines: false };
       await ready;
       await admin.ask('SELECT', database);
       for (const line of commands.split(/[;\n]/).filter((one) => one.trim() !== '')) {
         const words = line.trim().split(/\s+/);
-        await admin.ask(...(timed(words[0]!.toUpperCase(), words, clock.now()) ?? words));
+        const name = words[0]!.toUpperCase();
+        for (const used of databasesOf(name, words, database)) requireNamed(run.named, used);
+        if (/^(RESET|EVALSHA|FCALL)/.test(name)) throw new Refusal(`${name} is not simulated`);
+        await admin.ask(
+          ...(name === 'FLUSHALL' ? flushAll(run) : (timed(name, words, run) ?? words)),
+        );
       }
       run.hasNewDeadlines = true;
     },
@@ -190,7 +222,10 @@ export function openRedis(text: string): Server {
       const list = await admin.ask('CLIENT', 'LIST', 'ID', ...sessions.map(({ id }) => id));
       return String(list).match(/ flags=\w*b/g)?.length === sessions.length;
     },
-    afterRequest: async () => void (run.hasNewDeadlines && (await expireKeys())),
+    async afterRequest() {
+      if (run?.strayedTo !== undefined) requireNamed(run.named, run.strayedTo);
+      if (run?.hasNewDeadlines) await expireKeys();
+    },
     kill: ({ id }) => admin.ask('CLIENT', 'KILL', 'ID', id),
     close: () => admin.destroy(),
   };

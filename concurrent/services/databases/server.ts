@@ -1,5 +1,6 @@
 /** What the bridge needs from a real database server, and the real connection that both protocols build on. */
 import net from 'node:net';
+import { show } from '../../data.ts';
 import type { Address } from '../network.ts';
 
 /** A statement or command: the bytes after which a client may expect an answer. */
@@ -17,14 +18,37 @@ export interface Clock {
   at(time: number, work: () => Promise<string | undefined>): () => void;
 }
 
+/** What a server knows of the current run. */
+export interface RunContext {
+  readonly clock: Clock;
+  /** The databases of this server that the run has named and reset. Nothing is forwarded to any other. */
+  readonly named: Set<string>;
+}
+
+/** A request that is not forwarded. The verdict is `unknown`, with this message. */
+export class Refusal extends Error {}
+
+export function requireNamed(named: ReadonlySet<string>, database: string): void {
+  if (named.has(database)) return;
+  const used = database === '*' ? 'all databases' : `database ${show(database)}`;
+  throw new Refusal(
+    `it uses ${used}, but the test names ${[...named].map(show).join(' and ') || 'none'}, so it was stopped. ` +
+      "Give the code the test's URL, or name each database with env.database.",
+  );
+}
+
 /** A server, for the length of a check. */
 export interface Server {
   readonly name: string;
   readonly address: Address;
+  /** The database of the test's URL. */
+  readonly database: string;
+  /** The amount of data in it, and its connections, including Lockstep's. This changes nothing. */
+  usage(): Promise<{ size: number; unit: 'row' | 'key'; connections: number }>;
   /** Why a blocked request may yet be answered in real time, if it may. */
   readonly realTimeout?: string | undefined;
   /** Begins a run, with the test's commands that clean the data. */
-  reset(commands: string, clock: Clock): Promise<void>;
+  reset(commands: string, run: RunContext): Promise<void>;
   connect(): Session;
   /** Whether each of these sessions waits for something that only another session can do. */
   areBlocked(sessions: readonly Session[]): Promise<boolean>;

@@ -1,0 +1,106 @@
+/**
+ * Counts in how many runs each declared requirement was evaluated, each method called and each fault injected. A check
+ * that passed without one of them is `vacuous`.
+ */
+import type { Test } from './options.ts';
+import { faultName, type Recording } from './run/recording.ts';
+
+/** The options that state a requirement. */
+export type Requirement = 'object' | 'spec' | 'always' | 'atEnd' | 'finalCalls';
+
+const neverEvaluated: Readonly<Record<Requirement, string>> = {
+  object: 'object is given, but no result was compared with it.',
+  spec: 'spec is given, but env.step was never called.',
+  always: 'always never ran.',
+  atEnd: 'atEnd never ran, because a call was left waiting in every run.',
+  finalCalls: 'finalCalls never had a result: they failed, or another call was left waiting.',
+};
+
+export class Accounts {
+  readonly #test: Test;
+  readonly #counts = new Map<string, number>();
+  /** The declared faults by their names, with the number of runs that declared each. */
+  readonly #faults = new Map<string, { readonly kind: string; readonly runs: number }>();
+  readonly #remarks = new Set<string>();
+  #runs = 0;
+  #hasRace = false;
+  #hasSuccess = false;
+
+  constructor(test: Test) {
+    this.#test = test;
+  }
+
+  add({ tried, declaredFaults, remarks, hasRace, hasSuccess }: Recording): void {
+    this.#runs++;
+    this.#hasRace ||= hasRace;
+    this.#hasSuccess ||= hasSuccess;
+    for (const name of tried) this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+    for (const remark of remarks) this.#remarks.add(remark);
+    for (const [name, kind] of declaredFaults)
+      this.#faults.set(name, { kind, runs: (this.#faults.get(name)?.runs ?? 0) + 1 });
+  }
+
+  /** Whether the search should hurry to inject this fault. */
+  isOwed(target: string, fault: string): boolean {
+    const name = faultName(target, fault);
+    return this.#faults.has(name) && !this.#counts.has(name);
+  }
+
+  get counts(): Readonly<Record<string, number>> {
+    return Object.fromEntries([...this.#declared().map(([name]) => [name, 0]), ...this.#counts]);
+  }
+
+  /** What the runs have left out, one sentence for each. */
+  gaps(): readonly string[] {
+    const noRace =
+      'No two calls ever overlapped, and no fault was injected. Wrap a dependency, or add a client.';
+    return [
+      ...(this.#hasRace ? [] : [noRace]),
+      ...(this.#hasSuccess ? [] : ['No call ever succeeded.']),
+      ...this.#untried().map(([, text]) => text),
+    ];
+  }
+
+  /** What an `ok` does not cover. */
+  remarks(): readonly string[] {
+    const remarks = [...this.#remarks];
+    const untried = this.#untried().map(([name]) => name);
+    if (untried.length > 0)
+      remarks.push(`replay makes one run, which did not check ${untried.join(', ')}.`);
+    const isStated = this.#requirements.some((name) => name !== 'finalCalls');
+    if (!isStated && !this.#counts.has('env.assert'))
+      remarks.push(
+        'The test states no requirement, so only hangs and errors were checked. Add object, always, atEnd or env.assert.',
+      );
+    return remarks;
+  }
+
+  get #requirements(): readonly Requirement[] {
+    const names = Object.keys(neverEvaluated) as Requirement[];
+    return names.filter((name) => [this.#test[name] ?? []].flat().length > 0);
+  }
+
+  #untried(): readonly (readonly [name: string, text: string])[] {
+    return this.#declared().filter(([name]) => !this.#counts.has(name));
+  }
+
+  /** Each thing that must be counted, with the sentence for a zero. */
+  #declared(): readonly (readonly [name: string, text: string])[] {
+    const { calls = {}, scenario = [], faultsMax } = this.#test;
+    const methods = new Set([...Object.keys(calls), ...scenario.flat().map(({ type }) => type)]);
+    const faults = [...this.#faults];
+    const injected = new Set(
+      faults.filter(([name]) => this.#counts.has(name)).map(([, { kind }]) => kind),
+    );
+    // A name that only one run has is a generated one. Such targets count as one.
+    const required = faults.filter(
+      ([, { kind, runs }]) => runs > 1 || this.#runs === 1 || !injected.has(kind),
+    );
+    const advice = faultsMax === 0 ? 'faultsMax is 0.' : 'Do the calls use it? If so, raise runs.';
+    return [
+      ...this.#requirements.map((name) => [name, neverEvaluated[name]] as const),
+      ...[...methods].map((type) => [`${type}()`, `${type} was never called.`] as const),
+      ...required.map(([name]) => [name, `The ${name} was never injected. ${advice}`] as const),
+    ];
+  }
+}

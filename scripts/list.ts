@@ -1,8 +1,9 @@
 /** `lockstep list`: the protocols that the other commands accept by name, grouped by topic. */
 import { resolve } from 'node:path';
 import { byTopic } from '../harness/conformance/report/by-topic.ts';
+import { printable } from '../harness/printable.ts';
 import { exitCodes } from './command/exit-codes.ts';
-import { plain, print, printJson, table } from './command/output.ts';
+import { print, printJson, table } from './command/output.ts';
 import { allModels, locateModel } from './models/located-model.ts';
 import { protocolNames, specFolder } from './repository.ts';
 
@@ -37,10 +38,10 @@ function listTable(protocols: readonly ListedProtocol[]): string {
     bundled ? (topic ?? 'Others') : 'In this folder';
   const ordered = protocols.toSorted((one, other) => Number(one.bundled) - Number(other.bundled));
   const rows = [...new Set(ordered.map(groupOf))].flatMap((group) => [
-    plain(group),
+    printable(group),
     ...ordered
       .filter((protocol) => groupOf(protocol) === group)
-      .map(({ name, book }) => [`  ${plain(name)}`, plain(book.join(', '))]),
+      .map(({ name, book }) => [`  ${printable(name)}`, printable(book.join(', '))]),
   ]);
   return table([{ title: 'protocol' }, { title: 'book sections' }], rows);
 }

@@ -11,6 +11,7 @@ import type { Verdict } from '../harness/conformance/result/result.ts';
 import type { Scene } from '../harness/conformance/result/scene.ts';
 import { type LeftOut, leftOut } from '../harness/conformance/run/left-out-events.ts';
 import { variationLines } from '../harness/conformance/run/variation.ts';
+import { printable } from '../harness/printable.ts';
 import type { Event } from '../harness/simulation/event.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
@@ -90,7 +91,7 @@ async function stepThrough(name: string, run: ShownRun | undefined): Promise<voi
 
 /** Prints only the diagram, so that it can be piped. The exit code gives the verdict. */
 function printMermaid(scene: Scene): void {
-  print(plain(mermaid(scene).trimEnd()));
+  print(mermaid(scene).trimEnd());
 }
 
 /** The options that apply. A given event list needs no seed, and a trace records a single run. */
@@ -141,7 +142,7 @@ async function replayList(
     for (const line of older ? olderListLines(older, backup) : []) print(plain(line));
     for (const line of leftOutLines(left, events.length)) print(line);
     if (failure === undefined && failureOfWholeList !== undefined)
-      print(`With the calls that are not offered, a check fails: ${plain(failureOfWholeList)}`);
+      print(`With the calls that are not offered, a check fails: ${printable(failureOfWholeList)}`);
     const isBrief = failure !== undefined && options.details !== true;
     const whole = failure ? [failure.story] : variationLines(run);
     for (const text of isBrief ? briefLines(failure) : whole.map(plain)) print(text);
@@ -180,7 +181,7 @@ function leftOutLines(left: readonly LeftOut[], total: number): readonly string[
   if (left.length === 0) return [plural(total, 'event')];
   const named = left
     .slice(0, namedMax)
-    .map(({ event, what, why }) => `  event ${event}, ${plain(what)}: ${plain(why)}`);
+    .map(({ event, what, why }) => `  event ${event}, ${printable(what)}: ${printable(why)}`);
   const more = left.length - named.length;
   return [
     `${plural(total, 'event')}, ${count(left.length)} of them did not happen`,

@@ -3,6 +3,7 @@
  * two runs can be compared with `diff`.
  */
 import type { Effect, Envelope } from '../../impl/protocol.ts';
+import { printable } from '../printable.ts';
 import type { Applied } from './apply.ts';
 import type { Kept } from './disk.ts';
 import type { Event } from './event.ts';
@@ -41,7 +42,8 @@ export function timeCell({ after }: Applied): readonly string[] {
 /**
  * Aligns rows in columns, two spaces apart and without trailing spaces. The first column is right-aligned, for numbers.
  */
-export function alignColumns(rows: readonly (readonly string[])[]): string {
+export function alignColumns(cells: readonly (readonly string[])[]): string {
+  const rows = cells.map((row) => row.map(printable));
   const widths: number[] = [];
   for (const row of rows) {
     for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, cell.length);

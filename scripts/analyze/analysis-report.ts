@@ -6,13 +6,14 @@ import type { Guarantees } from '../../harness/conformance/analysis/guarantees.t
 import type { Leaks } from '../../harness/conformance/analysis/leaks.ts';
 import type { ScalingCurve } from '../../harness/conformance/analysis/scaling.ts';
 import { rounded } from '../../harness/conformance/soak/explain.ts';
+import { printable } from '../../harness/printable.ts';
 import { colors, count, plain, plural, table } from '../command/output.ts';
 
 type Lines = readonly string[];
 
 export function analysisLines(result: AnalysisResult): Lines {
   const { setting, seed, guarantees, availability, errors, leaks, scaling, problems } = result;
-  const drawn = setting === undefined ? '' : `, soak setting ${plain(JSON.stringify(setting))}`;
+  const drawn = setting === undefined ? '' : `, soak setting ${printable(JSON.stringify(setting))}`;
   return [
     `seed ${seed}${drawn}`,
     '',
@@ -21,7 +22,7 @@ export function analysisLines(result: AnalysisResult): Lines {
     ...section('At rest', leaks && leakLines(leaks)),
     ...section('Scaling', scaling?.map(curveTable)),
     ...section('Error paths', errors && errorLines(errors)),
-    ...problems.map((problem) => colors.magenta(plain(problem))),
+    ...problems.map((problem) => colors.magenta(printable(problem))),
   ];
 }
 
@@ -29,16 +30,16 @@ function section(title: string, lines: Lines | undefined): Lines {
   return lines === undefined ? [] : [colors.bold(title), ...lines, ''];
 }
 
-const listed = (items: Lines): string => plain(items.join(', ')) || 'none';
+const listed = (items: Lines): string => printable(items.join(', ')) || 'none';
 
 /** A table with a column of text, and then columns of figures. */
 function figures([first = '', ...titles]: Lines, rows: readonly (readonly unknown[])[]): string {
   const cell = (value: unknown): string => {
-    if (typeof value !== 'number') return plain(String(value ?? '-'));
+    if (typeof value !== 'number') return printable(String(value ?? '-'));
     return value >= 100 ? count(value) : String(rounded(value));
   };
   return table(
-    [{ title: plain(first) }, ...titles.map((title) => ({ title, align: 'right' as const }))],
+    [{ title: printable(first) }, ...titles.map((title) => ({ title, align: 'right' as const }))],
     rows.map((row) => row.map(cell)),
   );
 }
@@ -58,10 +59,10 @@ function availabilityLines({ outages, singlePoints }: Availability): Lines {
     outages.some(({ operations }) => Object.values<string>(operations).includes(service)),
   );
   const row = ({ node, operations, throughput }: Outage): Lines => [
-    plain(node),
+    printable(node),
     `${Math.round(100 * throughput)} %`,
     ...services.map((service) =>
-      plain(
+      printable(
         Object.keys(operations)
           .filter((type) => operations[type] === service)
           .join(', '),
@@ -94,7 +95,7 @@ function leakLines({ rests, growing }: Leaks): Lines {
   ]);
   const parts = growing.map(({ place, name, bytes, reason }) => {
     const why = reason === undefined ? '' : ` (${reason})`;
-    return plain(`grows with the load: ${place} ${name}, ${bytes.join(' -> ')} bytes${why}`);
+    return printable(`grows with the load: ${place} ${name}, ${bytes.join(' -> ')} bytes${why}`);
   });
   return [figures(titles, rows), ...(parts.length > 0 ? parts : ['nothing grows with the load'])];
 }

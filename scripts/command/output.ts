@@ -1,13 +1,14 @@
 /**
  * Terminal output: verdicts in brackets, numbers, tables, and commands to copy. Colours are used
  * only if standard output is a terminal. Text from a specification is untrusted and must go through
- * `plain`.
+ * `plain`, or `printable` if it belongs on one line.
  */
 import { writeSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import Table from 'cli-table3';
 import pc from 'picocolors';
 import type { Verdict } from '../../harness/conformance/result/result.ts';
+import { printable, printableLines } from '../../harness/printable.ts';
 
 const colourful =
   process.stdout.isTTY === true &&
@@ -91,17 +92,8 @@ export function plural(value: number, one: string, many = `${one}s`): string {
   return `${count(value)} ${value === 1 ? one : many}`;
 }
 
-/**
- * Escapes the control characters of untrusted text, so that it cannot move the cursor or set the
- * window title.
- */
-export function plain(text: string): string {
-  return text.replace(
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.
-    /[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g,
-    (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`,
-  );
-}
+/** Escapes untrusted text that may have several lines. */
+export const plain: (text: string) => string = printableLines;
 
 /** The lines of untrusted text, indented. */
 export function indented(text: string | undefined): readonly string[] {
@@ -222,7 +214,13 @@ export function table(
 
 /** Joins and quotes the words for a POSIX shell. */
 export function command(...words: readonly string[]): string {
-  return words
-    .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
-    .join(' ');
+  return words.map(quoted).join(' ');
+}
+
+function quoted(word: string): string {
+  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
+  if (printable(word) === word) return `'${word.replaceAll("'", "'\\''")}'`;
+  const bytes = (text: string): string =>
+    [...Buffer.from(text)].map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
+  return `$'${word.replace(/[^\w ./-]+/g, bytes)}'`;
 }

@@ -3,7 +3,8 @@
  * prints nothing otherwise, so that log files contain only results.
  */
 import type { OnProgress, Progress } from '../../harness/conformance/result/result.ts';
-import { count, duration, plain } from './output.ts';
+import { printable } from '../../harness/printable.ts';
+import { count, duration } from './output.ts';
 
 const redrawMilliseconds = 100;
 
@@ -72,8 +73,10 @@ export function describeProgress(
     parts.push(`${duration((total - done) / rate)} left`);
   }
   if (detail !== undefined) parts.push(...detail.split(', '));
-  const written = parts.map(plain);
+  const written = parts.map(printable);
   while (written.length > 1 && [label, ...written].join('  ').length > width) written.pop();
   const rest = written.join('  ');
-  return `${plain(label).slice(0, Math.max(0, width - rest.length - 2))}  ${rest}`.slice(-width);
+  return `${printable(label).slice(0, Math.max(0, width - rest.length - 2))}  ${rest}`.slice(
+    -width,
+  );
 }

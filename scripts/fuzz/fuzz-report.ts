@@ -2,6 +2,7 @@
 
 import { noSpecificationRemark } from '../../harness/conformance/model/no-specification.ts';
 import type { FuzzResult } from '../../harness/conformance/result/fuzz-result.ts';
+import { printable } from '../../harness/printable.ts';
 import { colors, count, duration, inLines, plural } from '../command/output.ts';
 
 export function fuzzLines(result: FuzzResult, margin = 0): readonly string[] {
@@ -28,6 +29,6 @@ export function fuzzLines(result: FuzzResult, margin = 0): readonly string[] {
         ]
       : []),
     ...remarks,
-    ...result.shortfalls.map((shortfall) => colors.magenta(shortfall)),
+    ...result.shortfalls.map((shortfall) => colors.magenta(printable(shortfall))),
   ];
 }

@@ -1,5 +1,6 @@
 /** The text report of a soak. */
 import type { SoakBoundResult, SoakResult } from '../../harness/conformance/result/soak-result.ts';
+import { printable } from '../../harness/printable.ts';
 import { colors, count, duration, inLines, plain, plural } from '../command/output.ts';
 
 /** `margin`: the indentation that the caller adds. */
@@ -15,7 +16,7 @@ export function soakLines(result: SoakResult, margin: number): readonly string[]
     duration(seconds),
   ];
   const listed = (title: string, items: readonly string[]): readonly string[] =>
-    items.length === 0 ? [] : inLines([`${title}:`, ...items.map(plain)], margin);
+    items.length === 0 ? [] : inLines([`${title}:`, ...items.map(printable)], margin);
   const faults = Object.entries(result.faults).map(([name, times]) => `${name} ${count(times)}`);
   const width = Math.max(0, ...bounds.map(({ name }) => name.length));
   return [
@@ -23,8 +24,8 @@ export function soakLines(result: SoakResult, margin: number): readonly string[]
     ...listed('faults', faults),
     ...bounds.map((bound) => boundLine(bound, width)),
     ...listed('checked', result.checked),
-    ...result.notChecked.map((text) => `not checked: ${plain(text)}`),
-    ...result.shortfalls.map((text) => colors.magenta(plain(text))),
+    ...result.notChecked.map((text) => `not checked: ${printable(text)}`),
+    ...result.shortfalls.map((text) => colors.magenta(printable(text))),
     ...result.failures.flatMap(({ report }) => ['', ...report.split('\n').map(plain)]),
   ];
 }
@@ -34,9 +35,9 @@ function boundLine(bound: SoakBoundResult, width: number): string {
   const remarks = {
     met: `at most ${limit}`,
     violated: colors.red(`violates the bound of ${limit}`),
-    waived: `waived: ${plain(reason)}`,
+    waived: `waived: ${printable(reason)}`,
     'not stated': colors.magenta('not stated'),
     'not measured': `at most ${limit}, not measured`,
   };
-  return `${name.padEnd(width)} ${String(measured).padStart(7)}  ${remarks[status]}`;
+  return `${printable(name).padEnd(width)} ${String(measured).padStart(7)}  ${remarks[status]}`;
 }

@@ -35,6 +35,7 @@ import {
   type PartResult,
   type ProtocolResult,
 } from '../../harness/conformance/result/verify-result.ts';
+import { printable } from '../../harness/printable.ts';
 import { describeEvent } from '../../harness/simulation/describe.ts';
 import { exitCodeOf } from '../command/exit-codes.ts';
 import {
@@ -70,7 +71,7 @@ export function protocolLines(result: ProtocolResult, showsAll: boolean): readon
   );
   const failures = showsAll ? [] : failuresOf(result);
   return [
-    `${bracket(result.verdict)} ${plain(result.name)}  ${duration(secondsOf(result))}${cachedNote(result)}`,
+    `${bracket(result.verdict)} ${printable(result.name)}  ${duration(secondsOf(result))}${cachedNote(result)}`,
     ...shown.flatMap((part) => {
       const found = result[part];
       if (failures.some((each) => each.part === part)) return [];
@@ -93,10 +94,7 @@ function foldedLines([first, ...others]: readonly PartFailure[]): readonly strin
       ? `${part} also fails: ${names}`
       : furtherFailure(own[0] as PartFailure, first);
   });
-  return [
-    ...briefLines(first.failure),
-    ...further.map((line) => colors.dim(cut(oneLine(plain(line))))),
-  ];
+  return [...briefLines(first.failure), ...further.map((line) => colors.dim(cut(oneLine(line))))];
 }
 
 /** Ends a command that runs one part: prints its result, the verdict and the command that repeats it. Returns the exit code. */
@@ -182,8 +180,8 @@ function replayLines(result: ReplayResult): readonly string[] {
   return [
     ...inLines(counts, margin),
     ...inLines(faults, margin),
-    ...depthLines(result.depth, true).map(plain),
-    ...timedLines(result.timed).map(plain),
+    ...depthLines(result.depth, true).map(printable),
+    ...timedLines(result.timed).map(printable),
     ...coverageLines(result),
     ...endLines(result),
   ];
@@ -197,9 +195,9 @@ function coverageLines({ coverage, specification }: ReplayResult): readonly stri
   const place = (at: { file: string; line: number }) => `${at.file}:${at.line}`;
   return [
     `code branches taken ${fraction(code.taken, code.branches)}${specification === false ? '' : `  ${guards}`}`,
-    ...code.missed.map(({ at, text }) => colors.dim(plain(`not taken: ${place(at)}  ${text}`))),
+    ...code.missed.map(({ at, text }) => colors.dim(printable(`not taken: ${place(at)}  ${text}`))),
     ...spec.never.map(({ at, text }) => {
-      return colors.dim(plain(`never true: ${place(at)}  ${text.replace(/\s+/g, ' ')}`));
+      return colors.dim(printable(`never true: ${place(at)}  ${text.replace(/\s+/g, ' ')}`));
     }),
   ];
 }
@@ -215,19 +213,19 @@ function refineLines(result: RefineResult): readonly string[] {
     ...inLines(counts, margin),
     ...scopeLines(result, ''),
     ...(result.scopes ?? []).flatMap((scope) => [
-      `  ${plain(scope.config.replace(/\.cfg$/, ''))}  ${plural(scope.worlds, 'system state')}  ` +
+      `  ${printable(scope.config.replace(/\.cfg$/, ''))}  ${plural(scope.worlds, 'system state')}  ` +
         `${fraction(scope.explained, scope.steps)}  ${edgesOf(scope)}`,
       ...scopeLines(scope, '    '),
     ]),
     ...(result.verdict === 'unknown' ? stateLimitAdvice : []),
-    ...(result.remarks ?? []).map((remark) => colors.yellow(plain(remark))),
+    ...(result.remarks ?? []).map((remark) => colors.yellow(printable(remark))),
     ...result.missing.flatMap(missingLines),
     ...endLines(result),
   ];
 }
 
 function scopeLines(result: RefineResult, indent: string): readonly string[] {
-  return inLines(scopeWords(result).map(plain), margin + indent.length).map(
+  return inLines(scopeWords(result).map(printable), margin + indent.length).map(
     (line) => indent + line,
   );
 }
@@ -264,9 +262,9 @@ function driveLines({ cover, walks, seconds, ...rest }: DriveResult): readonly s
       ],
       margin,
     ),
-    ...(cover?.untaken ?? []).flatMap((edge) => colors.red(plain(untakenLine(edge)))),
+    ...(cover?.untaken ?? []).flatMap((edge) => colors.red(printable(untakenLine(edge)))),
     ...walks.never.map((edge) =>
-      colors.yellow(plain(`never taken in a walk: ${untakenLine(edge)}`)),
+      colors.yellow(printable(`never taken in a walk: ${untakenLine(edge)}`)),
     ),
     ...endLines(rest),
   ];
@@ -289,7 +287,7 @@ export function driveTable({ walks: { actions } }: DriveResult): string {
       { title: '' },
     ],
     Object.entries(actions).map(([name, { asked, taken }]) => [
-      plain(name),
+      printable(name),
       count(asked),
       count(taken),
       taken === 0 ? colors.yellow('never') : '',
@@ -304,13 +302,13 @@ function mutantLines(result: MutantsResult): readonly string[] {
   return [
     killed,
     ...result.mutants.filter(survives).map((mutant) => survivorLine(mutant)),
-    ...outdatedPatches(result.mutants).map((text) => colors.yellow(plain(`warning: ${text}`))),
+    ...outdatedPatches(result.mutants).map((text) => colors.yellow(printable(`warning: ${text}`))),
     ...(automatic === undefined ? [] : automaticLines(automatic)),
   ];
 }
 
 function survivorLine(mutant: MutantResult): string {
-  return colors.magenta(plain(`survives: ${mutant.name} (${survivingSides(mutant)})`));
+  return colors.magenta(printable(`survives: ${mutant.name} (${survivingSides(mutant)})`));
 }
 
 /**
@@ -327,7 +325,7 @@ export function mutantTable(mutants: readonly MutantResult[]): string {
       { title: 'spec killed by' },
     ],
     mutants.map(({ name, code, spec }) => [
-      plain(name),
+      printable(name),
       code === undefined ? '-' : code.outdated ? colors.yellow('outdated') : killer(code),
       code === undefined ? '' : count(code.histories),
       code?.events === undefined ? '' : count(code.events),
@@ -337,15 +335,17 @@ export function mutantTable(mutants: readonly MutantResult[]): string {
 }
 
 function killer(side: { killed: boolean; killedBy?: string; error?: string }): string {
-  if (side.killed) return plain(side.killedBy ?? 'killed');
-  return colors.magenta(plain(side.error === undefined ? 'survives' : `survives: ${side.error}`));
+  if (side.killed) return printable(side.killedBy ?? 'killed');
+  return colors.magenta(
+    printable(side.error === undefined ? 'survives' : `survives: ${side.error}`),
+  );
 }
 
 function endLines({
   shortfalls = [],
   failure,
 }: Partial<Pick<ReplayResult, 'shortfalls' | 'failure'>>): readonly string[] {
-  return [...shortfalls.map((text) => colors.magenta(plain(text))), ...failureLines(failure)];
+  return [...shortfalls.map((text) => colors.magenta(printable(text))), ...failureLines(failure)];
 }
 
 function failureLines(failure: Failure | undefined): readonly string[] {
@@ -358,7 +358,7 @@ function failureLines(failure: Failure | undefined): readonly string[] {
 function missingLines({ action, args, state, instead, events }: MissingEdge): readonly string[] {
   const way = events?.map(describeEvent).join('; ');
   return [
-    colors.red(plain(`no step of the code implements ${action}${args} in`)),
+    colors.red(printable(`no step of the code implements ${action}${args} in`)),
     ...indented(state),
     ...indented(`${instead ?? ''}${way === undefined || way === '' ? '' : `; reached by: ${way}`}`),
   ];

@@ -3,7 +3,8 @@ import { byTopic } from '../../harness/conformance/report/by-topic.ts';
 import { outcomesOf, secondsOf } from '../../harness/conformance/report/findings.ts';
 import type { RefineResult } from '../../harness/conformance/result/result.ts';
 import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
-import { bracket, colors, count, duration, fraction, plain, table } from '../command/output.ts';
+import { printable } from '../../harness/printable.ts';
+import { bracket, colors, count, duration, fraction, table } from '../command/output.ts';
 
 /** One row for each protocol, in 80 columns, under its topic where there are several. */
 export function protocolTable(protocols: readonly ProtocolResult[]): string {
@@ -12,7 +13,7 @@ export function protocolTable(protocols: readonly ProtocolResult[]): string {
     const [name = '', ...figures] = rowOf(result);
     if (!isSorted) return [[name, ...figures]];
     const isFirst = index === 0 || result.topic !== all[index - 1]?.topic;
-    const heading = isFirst ? [plain(result.topic ?? 'Others')] : [];
+    const heading = isFirst ? [printable(result.topic ?? 'Others')] : [];
     return [...heading, [`  ${name}`, ...figures]];
   });
   return table(
@@ -38,7 +39,7 @@ function rowOf(result: ProtocolResult): readonly string[] {
   const { omitted, mutants } = result;
   const ifRan = (name: string, cell: string) => (omitted?.includes(name) ? '-' : cell);
   return [
-    plain(result.name),
+    printable(result.name),
     ifRan('check', count(statesOf(result))),
     ifRan('refine', part(result.refine.explained, result.refine.steps)),
     ifRan('refine', part(result.refine.realised + result.refine.excused, result.refine.edges)),
@@ -86,7 +87,7 @@ export function slowestParts(protocols: readonly ProtocolResult[], most: number)
       const isOver = work !== undefined && work.done > work.budget;
       const done = work === undefined ? '' : `${count(work.done)} ${work.unit}`;
       return [
-        plain(result.name),
+        printable(result.name),
         part,
         duration(seconds),
         isOver ? colors.magenta(done) : done,

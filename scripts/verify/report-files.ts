@@ -73,7 +73,9 @@ function drawn(
   return {
     'report.html': reportPage(result, about),
     'junit.xml': junit(result),
-    'results.sarif': sarif(result, version(), placeInModel),
+    'results.sarif': sarif(result, version(), (name, text) =>
+      placeInModel(named.get(name) ?? name, text),
+    ),
     ...Object.fromEntries(result.protocols.flatMap(diagramsOf)),
   };
 }

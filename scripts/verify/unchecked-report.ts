@@ -3,7 +3,8 @@ import type {
   UncheckedResult,
   Unobserved,
 } from '../../harness/conformance/result/unchecked-result.ts';
-import { colors, duration, fraction, inLines, plain, plural } from '../command/output.ts';
+import { printable } from '../../harness/printable.ts';
+import { colors, duration, fraction, inLines, plural } from '../command/output.ts';
 
 /** `margin`: the indentation that the caller adds. */
 export function uncheckedLines(result: UncheckedResult, margin: number): readonly string[] {
@@ -11,20 +12,22 @@ export function uncheckedLines(result: UncheckedResult, margin: number): readonl
   const listed = (title: string, items: readonly string[]): readonly string[] =>
     items.length === 0
       ? []
-      : inLines([`${title}:`, ...items.map(plain)], margin + 2).map((line, i) =>
+      : inLines([`${title}:`, ...items.map(printable)], margin + 2).map((line, i) =>
           i === 0 ? line : `  ${line}`,
         );
   const some = (title: string, { names, of }: Unobserved) =>
     listed(`${title} (${fraction(names.length, of)})`, names);
   const lines = [
-    ...roles.flatMap(({ nodes, fields }) => some(`fields of ${plain(nodes.join(', '))}`, fields)),
+    ...roles.flatMap(({ nodes, fields }) =>
+      some(`fields of ${printable(nodes.join(', '))}`, fields),
+    ),
     ...some('message types', messages),
     ...some('timers', timers),
     ...some('modules that are only model-checked', modules),
     ...(fixedNodes === undefined ? [] : [`the number of nodes is always ${fixedNodes}`]),
     ...roles.flatMap(({ nodes, fixed }) =>
       listed(
-        `never varies in ${plain(nodes.join(', '))}`,
+        `never varies in ${printable(nodes.join(', '))}`,
         Object.entries(fixed).map(([path, value]) => `${path}=${value}`),
       ),
     ),
@@ -40,6 +43,6 @@ function branchLines(coverage: UncheckedResult['branches']): readonly string[] {
   const { missed, branches } = coverage;
   return [
     `branches never taken in replay, scenarios or soak (${fraction(missed.length, branches)}):`,
-    ...missed.map(({ at, text }) => colors.dim(plain(`  ${at.file}:${at.line}  ${text}`))),
+    ...missed.map(({ at, text }) => colors.dim(printable(`  ${at.file}:${at.line}  ${text}`))),
   ];
 }

@@ -54,7 +54,8 @@ function allows(from: string, to: string): boolean {
   if (to === 'impl/protocol.ts' || to === 'impl/adapter.ts') return true;
   // The simulator holds programs to the runtime's own encoding.
   if (to === 'impl/runtime/cbor.ts' && part === 'harness/simulation') return true;
-  // All parts share one JSON parser.
+  // All parts share one JSON parser, and one way to escape text.
+  if (to === 'harness/printable.ts' && from.startsWith('harness/')) return true;
   if (to === 'harness/json.ts') return from.startsWith('harness/');
   if (part.startsWith('impl')) {
     return part === 'impl/runtime'

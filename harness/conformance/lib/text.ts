@@ -1,12 +1,16 @@
 /** The layout of failure reports: columns, indentation, and text that is cut to fit a screen. */
+
+import { printable } from '../../printable.ts';
 import { alignColumns } from '../../simulation/describe.ts';
 import type { Span } from '../../tla/syntax/ast.ts';
 
 /** The width of a brief report. */
 export const screenColumns = 100;
 
-export function cut(text: string, max: number = screenColumns): string {
-  return text.length <= max ? text : `${text.slice(0, max - 3)}...`;
+/** One line of at most `max` characters. */
+export function cut(given: string, max: number = screenColumns): string {
+  const text = printable(given);
+  return text.length <= max ? text : `${text.slice(0, max - 3).replace(/\p{Cs}$/u, '')}...`;
 }
 
 /** At most `linesMax` lines that fit the screen. The last one counts those that are left out. */
@@ -23,7 +27,7 @@ export function wrap(
   width: number = screenColumns,
 ): readonly string[] {
   const lines: string[] = [];
-  let rest = text.replace(/\s*\n\s*/g, ' ');
+  let rest = printable(text.replace(/\s*\n\s*/g, ' '));
   while (rest.length > width && lines.length < linesMax - 1) {
     const space = rest.lastIndexOf(' ', width);
     const end = space < width / 2 ? width : space;
@@ -67,11 +71,11 @@ export function indent(lines: readonly string[]): readonly string[] {
   return lines.map((line) => `  ${line}`.trimEnd());
 }
 
-/** Joins groups of lines, with a blank line between them. */
+/** Joins groups of lines, with a blank line between them. The further lines of a user's message are marked as such. */
 export function paragraphs(groups: readonly (readonly string[])[]): string {
   return groups
     .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
+    .map((lines) => lines.map((line) => line.split('\n').map(printable).join('\n  | ')).join('\n'))
     .join('\n\n');
 }
 

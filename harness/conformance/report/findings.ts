@@ -1,5 +1,6 @@
 /** The list of findings that every report is made from. A part that is not `ok` always has one. */
 
+import { printable, printableLines } from '../../printable.ts';
 import { verdictOfChecks } from '../result/expectation.ts';
 import { type Verdict, verdicts } from '../result/result.ts';
 import type { CheckingPart, PartResult, ProtocolResult } from '../result/verify-result.ts';
@@ -73,5 +74,7 @@ export function problemsOf(result: ProtocolResult): string {
 }
 
 export function textOfProblems(problems: readonly Problem[]): string {
-  return problems.map(({ summary, report = summary }) => report).join('\n\n');
+  return problems
+    .map(({ summary, report = printable(summary) }) => printableLines(report))
+    .join('\n\n');
 }

@@ -2,6 +2,8 @@
  * Draws a run as a Mermaid sequence diagram, for READMEs and issue trackers. Mermaid has one line for each message, so
  * a message is drawn where it arrives or is lost. Local events become notes.
  */
+
+import { printable } from '../../printable.ts';
 import { type Arrow, type Scene, timedEvent } from '../result/scene.ts';
 
 /**
@@ -49,5 +51,5 @@ function idOf(node: string): string {
 
 /** Escapes the characters that Mermaid interprets, and removes line breaks. */
 function clean(text: string): string {
-  return text.replace(/\s+/g, ' ').replace(/[#;<>&]/g, (c) => `#${c.charCodeAt(0)};`);
+  return printable(text.replace(/\s+/g, ' ')).replace(/[#;<>&]/g, (c) => `#${c.charCodeAt(0)};`);
 }

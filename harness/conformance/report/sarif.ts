@@ -112,8 +112,12 @@ function messageOf(text: string): Message {
   return { text: text.replace(/[{}]/g, '$&$&') };
 }
 
-/** Paths of Windows have backslashes, and may begin with a drive. */
+/** Paths of Windows have backslashes, and may begin with a drive. A URI cannot hold a lone surrogate. */
 function uriOf(file: string): string {
-  const uri = file.split(/[/\\]/).map(encodeURIComponent).join('/');
+  const uri = file
+    .replace(/\p{Cs}/gu, '\ufffd')
+    .split(/[/\\]/)
+    .map(encodeURIComponent)
+    .join('/');
   return uri.replace(/^([a-z])%3A\//i, 'file:///$1:/');
 }

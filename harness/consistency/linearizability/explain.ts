@@ -3,6 +3,8 @@
  * active faults. If the object cannot name the anomaly, the text gives the output that a linearization would have
  * needed.
  */
+
+import { printable } from '../../printable.ts';
 import type { Fault } from '../faults.ts';
 import type { History, Operation } from '../history.ts';
 import { drawLanes } from '../pictures/lanes.ts';
@@ -65,7 +67,7 @@ export function explainContradiction(
   ];
   return paragraphs
     .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
+    .map((lines) => lines.map(printable).join('\n'))
     .join('\n\n');
 }
 

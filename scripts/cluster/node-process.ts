@@ -2,6 +2,8 @@
  * The child process of one node. It executes the commands of member.ts and exits with its parent. A
  * process may be reused for several clusters, each with a new folder.
  */
+
+import { redirectWarnings } from '../../harness/conformance/model/validation/invalid-model.ts';
 import type { NodeId, Outcome, Protocol } from '../../impl/protocol.ts';
 import type { Address } from '../../impl/runtime/connection.ts';
 import { DataFolderError } from '../../impl/runtime/identity.ts';
@@ -146,6 +148,8 @@ class NodeHost {
     hasFaultyDisk,
     ...settings
   }: NodeSettings): Promise<void> {
+    // The parent has loaded the same model.
+    redirectWarnings(() => {});
     const located: LocatedModel = await locateModel(word);
     const model = keepsJournal ? withinBounds(located) : located;
     const networkFaults = networkFaultInjector(model.replay);

@@ -2,6 +2,8 @@
  * An expected failure of a command: a missing file, no Java, an invalid argument. It is printed as
  * one sentence with a hint, without a stack trace. Any other exception is a bug in Lockstep.
  */
+
+import { InvalidModelError } from '../../harness/conformance/model/validation/invalid-model.ts';
 import { InputError, ProjectFileError, type Refusal } from '../../harness/project-file-error.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 
@@ -29,6 +31,7 @@ const codes: Readonly<Record<Refusal, ExitCode>> = {
  */
 export function commandErrorOf(error: unknown): CommandError | undefined {
   if (error instanceof CommandError) return error;
+  if (error instanceof InvalidModelError) return new CommandError(exitCodes.usage, error.message);
   if (error instanceof ProjectFileError) {
     const exitCode = error instanceof InputError ? codes[error.why] : exitCodes.noInput;
     return new CommandError(exitCode, error.message, error.hint);

@@ -7,6 +7,7 @@ import { unescape as percentDecoded } from 'node:querystring';
 import { placesIn } from '../../harness/conformance/lib/stack-places.ts';
 import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
 import { remarksOnRecords } from '../../harness/conformance/mapping/record-or-function.ts';
+import { InvalidModelError } from '../../harness/conformance/model/validation/invalid-model.ts';
 import { PatchError } from '../../harness/conformance/mutants/patch.ts';
 import { configsIn, textOf } from '../../harness/files.ts';
 import { ProjectFileError } from '../../harness/project-file-error.ts';
@@ -42,7 +43,11 @@ function blame(error: unknown, { project, word }: LocatedModel): unknown {
   if (error instanceof DiagnosticError) return unreadableSpec(error);
   if (!(error instanceof Error)) return error;
   const place = ownPlace(error, project.root ?? '.');
-  if ([MappingError, PatchError, ProgramError].some((kind) => error instanceof kind)) {
+  if (
+    [InvalidModelError, MappingError, PatchError, ProgramError].some(
+      (kind) => error instanceof kind,
+    )
+  ) {
     const cause =
       error.cause instanceof Error ? ownPlace(error.cause, project.root ?? '.') : undefined;
     const where = cause === undefined || error.message.includes(cause) ? '' : ` at ${cause}`;

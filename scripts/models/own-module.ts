@@ -7,6 +7,7 @@ import Module from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { placesIn } from '../../harness/conformance/lib/stack-places.ts';
+import { InvalidModelError } from '../../harness/conformance/model/validation/invalid-model.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { readText, shortPath } from '../repository.ts';
@@ -20,8 +21,16 @@ export async function loadOwnModule(file: string): Promise<Exports> {
     const path = resolve(file);
     return await requireFrom(path, path);
   } catch (error) {
-    throw new CommandError(exitCodes.usage, `${shortPath(file)} cannot be loaded: ${why(error)}`);
+    throw loadError(file, error);
   }
+}
+
+/** What to tell the user about an error from loading this file, or from defining its model. */
+export function loadError(file: string, error: unknown): CommandError {
+  if (!(error instanceof InvalidModelError))
+    return new CommandError(exitCodes.usage, `${shortPath(file)} cannot be loaded: ${why(error)}`);
+  const message = error.problems.map((problem) => `${shortPath(file)} ${problem}`).join('\n');
+  return new CommandError(exitCodes.usage, message, 'lockstep new <name> writes an example.');
 }
 
 /** The same for whatever `from` may import: a package, the address of a file, `lockstep`. */

@@ -7,7 +7,6 @@ import { type OnProgress, type Verdict, verdictOfFailure, worst } from '../resul
 import { defaultSeed } from '../run/rounds.ts';
 import { type Plan, planOf } from '../soak/plan.ts';
 import { SoakError } from '../soak/soak-error.ts';
-import { validateScope } from '../soak/validate-scope.ts';
 import { type Availability, analyzeAvailability } from './availability.ts';
 import { analyzeErrorPaths, type ErrorPaths } from './error-paths.ts';
 import { TooManyEvents } from './experiment.ts';
@@ -93,7 +92,6 @@ export function analyze(
 function calmPlan(model: Model, seed: number): Plan | undefined {
   const { soak } = model;
   if (soak === undefined) return undefined;
-  validateScope(soak);
   return planOf({ ...model, soak }, { seed, run: 0, scale: 1 });
 }
 

@@ -9,7 +9,7 @@ import { type ReportOptions, reportRun, reportUncovered } from '../explain/failu
 import { stateLines } from '../mapping/difference.ts';
 import { bindWhole, type Session, type SessionCache } from '../mapping/session.ts';
 import type { Model, Waiver } from '../model/model.ts';
-import { withChecksOf } from '../model/setup.ts';
+import { withChecksOf } from '../model/setup-checks.ts';
 import type { Edge } from '../refine/edges.ts';
 import { type Forward, walkForward } from '../refine/forward.ts';
 import { symmetryOf } from '../refine/symmetry.ts';

@@ -3,7 +3,10 @@
  * model states. It finds faults of progress and of cost. It needs no specification. See docs/soak.md.
  */
 
+import { defineModel } from '../model/define-model.ts';
 import type { Model } from '../model/model.ts';
+import { soak as soakRule } from '../model/validation/soak-rules.ts';
+import { validated } from '../model/validation/validate.ts';
 import type { OnProgress, Verdict } from '../result/result.ts';
 import type { SoakFailure, SoakResult } from '../result/soak-result.ts';
 import { defaultSeed, roundsMax } from '../run/rounds.ts';
@@ -14,7 +17,6 @@ import { type Failing, reduce } from '../soak/reduce.ts';
 import { SoakError } from '../soak/soak-error.ts';
 import { planInRounds, runsPerRound } from '../soak/stress/stress-plan.ts';
 import { Summary } from '../soak/summary.ts';
-import { validateScope } from '../soak/validate-scope.ts';
 
 /** The options of `soakModel`. All are optional. */
 export interface SoakOptions {
@@ -45,7 +47,7 @@ const reducedMax = 3;
  * @param model A model that has `soak`.
  * @param options The seed, and the number and length of the runs.
  * @returns The figures, the status of each bound, and the first violation of each. The same options give the same result.
- * @throws SoakError if the model has no `soak`, or a malformed one.
+ * @throws SoakError if the model has no `soak`, and TypeError if it has a malformed one.
  * @example
  * const { verdict, failures } = soakModel(model, { seed: 7 });
  */
@@ -54,9 +56,10 @@ export function soakModel(
   options: SoakOptions = {},
 ): SoakResult {
   const begun = performance.now();
-  const { soak } = model;
+  // A whole model is validated as a whole. A soak needs only a part of one.
+  const { soak } = 'refine' in model ? defineModel(model as Model) : model;
   if (soak === undefined) throw new SoakError(`the model of ${model.name} has no \`soak\``);
-  validateScope(soak);
+  validated(soakRule, soak, 'model.soak', `the model ${model.name}`);
   const soaked = { ...model, soak };
   const factor = options.thorough === true ? thoroughFactor : 1;
   const scale = scaleOf(options);

@@ -17,6 +17,7 @@ import {
   type MappingContext,
   type SpecAction,
 } from '../model/mapping.ts';
+import { InvalidModelError } from '../model/validation/invalid-model.ts';
 
 /** A spec action with its arguments as values. */
 export interface NamedAction {
@@ -58,7 +59,7 @@ function callMapping<T>(what: string, compute: () => T, Wrapper = MappingError):
   try {
     return compute();
   } catch (error) {
-    if (!(error instanceof Error)) throw error;
+    if (!(error instanceof Error) || error instanceof InvalidModelError) throw error;
     const [place] = placesIn(error);
     // A place in the bundled program would mean nothing to the reader.
     const where = place === undefined || place.includes('/lockstep.cjs:') ? '' : ` at ${place}`;

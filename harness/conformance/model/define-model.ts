@@ -17,7 +17,8 @@ import {
   withBothNames,
 } from './older-names.ts';
 import { settingKey } from './settings.ts';
-import { withChecksOf } from './setup.ts';
+import { withChecksOf } from './setup-checks.ts';
+import { validateModel } from './validation/validate.ts';
 
 /** A `Scope` as written in a model. */
 export type ScopeDefinition = InEitherNames<Scope>;
@@ -70,6 +71,7 @@ export interface CodeModelDefinition
  * @param given The scopes and the checks. A model without `configs`, `mapping`, `refine` and `replay.config` has no
  *   specification.
  * @returns The model, with its defaults.
+ * @throws TypeError if a field is missing, misspelt, misplaced or of the wrong type.
  * @example
  * // A variant of a model with another workload.
  * const variant = defineModel({ ...model, replay: { ...model.replay, workload: readsOnly } });
@@ -81,8 +83,8 @@ export function defineModel(given: ModelDefinition | CodeModelDefinition): Model
     .map((section) => [section, withBothNames(definition[section])]);
   const named = { ...definition, ...Object.fromEntries(sections) };
   const model = withRecorded(named) as Model & OlderModel;
-  const protocol = model?.replay?.protocol;
-  return protocol instanceof Object ? withChecksOf(model, protocol) : model;
+  validateModel(model);
+  return withChecksOf(model, model.replay.protocol);
 }
 
 function withRecorded(definition: ModelDefinition): Model {

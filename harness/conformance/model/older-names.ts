@@ -46,7 +46,7 @@ const definedKey = Symbol.for('lockstep.definedFields');
 /** The section with both names of each field. Of two values, the one that a copy has changed wins, or else the current name's. */
 export function withBothNames(section: unknown): unknown {
   if (Array.isArray(section)) return section.map(withBothNames);
-  if (typeof section !== 'object' || section === null) return section;
+  if (typeof section !== 'object' || section === null || section instanceof Promise) return section;
   const fields: Record<PropertyKey, unknown> = { ...section };
   const before: Record<string, unknown> = Object(fields[definedKey]);
   const values: Record<string, unknown> = {};

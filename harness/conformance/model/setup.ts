@@ -19,9 +19,8 @@ export interface ChecksBySetup extends NodeChecks {
   readonly checks?: (setup: never) => NodeChecks;
 }
 
-/** The symbols are global, because mutants reload modules. */
-const setupKey = Symbol.for('lockstep.setup');
-const addedKey = Symbol.for('lockstep.addedChecks');
+/** The symbol is global, because mutants reload modules. */
+export const setupKey = Symbol.for('lockstep.setup');
 
 /**
  * Attaches a value to a protocol, usually the options that it was built from. A copy by `{ ...protocol }` keeps it.
@@ -47,21 +46,4 @@ export function setupOf<Setup>({ protocol }: { readonly protocol: Protocol }): S
 export function inheritSetup(protocol: Protocol, original: Protocol): Protocol {
   if (setupKey in protocol || !(setupKey in original)) return protocol;
   return withSetup(protocol, original[setupKey]);
-}
-
-/** The model with the `checks` of this protocol in place of those of another. Throws as `setupOf` does, unless the setup is `optional`. */
-export function withChecksOf<M extends ChecksBySetup>(
-  model: M,
-  protocol: Protocol,
-  setup: 'required' | 'optional' = 'required',
-): M {
-  if (typeof model.checks !== 'function') return model;
-  const isLeftOut = setup === 'optional' && !(setupKey in protocol);
-  const added = isLeftOut ? {} : model.checks(setupOf({ protocol }));
-  const former = (addedKey in model ? model[addedKey] : {}) as Record<string, unknown[]>;
-  const lists = (['invariants', 'stepProperties', 'timed'] as const).map((kind) => {
-    const own = (model[kind] ?? []).filter((each) => !former[kind]?.includes(each));
-    return [kind, [...own, ...(added[kind] ?? [])]];
-  });
-  return { ...model, ...Object.fromEntries(lists), [addedKey]: added };
 }

@@ -82,29 +82,32 @@ export interface SoakClientView<Setting = Any, Memory = Any> extends SoakView<Se
 }
 
 /** The built-in lasting faults. */
-export type LastingFaultKind =
+export const lastingFaultKinds = [
   /** Servers crash and stay down. */
-  | 'node down'
-  | 'minority down'
-  | 'all down'
+  'node down',
+  'minority down',
+  'all down',
   /** Servers are cut off from all other nodes. */
-  | 'node isolated'
-  | 'minority isolated'
+  'node isolated',
+  'minority isolated',
   /** One server cannot send, or cannot receive. */
-  | 'outbound partition'
-  | 'inbound partition'
+  'outbound partition',
+  'inbound partition',
   /** One server is cut off from the other servers, but not from the remaining nodes. */
-  | 'partial partition'
+  'partial partition',
   /** Two servers cannot reach each other. */
-  | 'one link cut'
+  'one link cut',
   /** No message arrives. */
-  | 'network outage'
+  'network outage',
   /** Lossy links lose the share `lossRate`. */
-  | 'packet loss'
+  'packet loss',
   /** One server's messages take `delayTicks` longer. */
-  | 'slow node'
+  'slow node',
   /** One server takes no step, and later continues. */
-  | 'hung node';
+  'hung node',
+] as const;
+
+export type LastingFaultKind = (typeof lastingFaultKinds)[number];
 
 /** A lasting fault with options. It has a built-in `kind`, or a `name` and its own `begin` or `blocks`. */
 export interface LastingFault<Setting = Any, Memory = Any> {

@@ -4,8 +4,11 @@
  */
 import { callModel, ModelError } from '../mapping/dictionary.ts';
 import type { Model, SettingScope } from '../model/model.ts';
+import { withBothNames } from '../model/older-names.ts';
 import { settingKey, type Variation } from '../model/settings.ts';
-import { withChecksOf } from '../model/setup.ts';
+import { withChecksOf } from '../model/setup-checks.ts';
+import { settingScope } from '../model/validation/scope-rules.ts';
+import { validated } from '../model/validation/validate.ts';
 
 /** Whether some histories of the model run in a variation. */
 export function varies({ replay }: Model): boolean {
@@ -50,7 +53,15 @@ function withRestarts(model: Model, replay: Model['replay']): Model['replay'] {
 
 function scopeOf({ name, replay: { settings } }: Model, setting: unknown): SettingScope {
   if (settings === undefined) throw new ModelError(`the model ${name} has no settings`);
-  return callModel(`settings.scope(${JSON.stringify(setting)})`, () => settings.scope(setting));
+  const scope = callModel(`settings.scope(${JSON.stringify(setting)})`, () =>
+    settings.scope(setting),
+  );
+  return validated(
+    settingScope,
+    withBothNames(scope) as SettingScope,
+    'model.replay.settings.scope()',
+    `the model ${name}`,
+  );
 }
 
 function defined(fields: object): object {

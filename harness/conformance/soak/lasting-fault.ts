@@ -69,8 +69,6 @@ const kinds: Readonly<Record<LastingFaultKind, Kind>> = {
   },
 };
 
-export const lastingFaultKinds: readonly string[] = Object.keys(kinds);
-
 export interface ActiveFault {
   readonly targets: readonly NodeId[];
   /** Ends the fault. Returns whether it had any effect. */

@@ -4,7 +4,7 @@ import type { NodeId, Protocol } from '../../../impl/protocol.ts';
 import { type Fault, faultKinds, isFaultOf } from '../../simulation/fault.ts';
 import type { Model } from '../model/model.ts';
 import { type Recorded, recordedBound } from '../model/recorded.ts';
-import { withChecksOf } from '../model/setup.ts';
+import { withChecksOf } from '../model/setup-checks.ts';
 import type { Growth, LastingFault, SoakBounds, SoakScope, Waiver } from '../model/soak-scope.ts';
 import type { StressRun } from '../model/stress-scope.ts';
 import { seedOf } from '../run/random.ts';
@@ -92,13 +92,8 @@ export function limitOf({ bounds }: Plan, name: BoundName): number | undefined {
   return typeof bound === 'object' ? bound.factor : bound;
 }
 
-const byDefault = faultKinds.filter((fault): boolean => !isFaultOf(fault, 'durable data', 'clock'));
-
 /** Most protocols survive the loss of durable data only with an operator's help. */
-export const transientFaultKinds: readonly Fault[] = [
-  ...byDefault,
-  ...faultKinds.filter((fault) => isFaultOf(fault, 'durable data')),
-];
+const byDefault = faultKinds.filter((fault): boolean => !isFaultOf(fault, 'durable data', 'clock'));
 
 export function transientFaultsOf({ soak, replay }: SoakedModel): readonly Fault[] {
   return soak.faults?.kinds ?? replay.faults.filter((kind) => byDefault.includes(kind));

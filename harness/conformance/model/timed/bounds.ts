@@ -1,5 +1,7 @@
 /** `within` and `notBefore`, which build the two common kinds of timed property. See docs/deeper-checks.md. */
 import type { NodeId } from '../../../../impl/protocol.ts';
+import { notBeforeRule, withinRule } from '../validation/requirement-rules.ts';
+import { validated } from '../validation/validate.ts';
 import { DeadlineObserver, WaitObserver } from './bound-observers.ts';
 import type { NotBeforeRule, WithinRule } from './bound-rule.ts';
 import type { TimedProperty } from './timed-property.ts';
@@ -20,6 +22,7 @@ import type { TimedProperty } from './timed-property.ts';
  * });
  */
 export function within<State>(name: string, rule: WithinRule<State>): TimedProperty {
+  validated(withinRule, rule, `within('${name}')`);
   checkRule(name, rule, rule.closes, 'closes');
   return {
     name,
@@ -43,6 +46,7 @@ export function within<State>(name: string, rule: WithinRule<State>): TimedPrope
  * });
  */
 export function notBefore<State>(name: string, rule: NotBeforeRule<State>): TimedProperty {
+  validated(notBeforeRule, rule, `notBefore('${name}')`);
   checkRule(name, rule, rule.forbids, 'forbids');
   return {
     name,

@@ -285,12 +285,12 @@ test('a run that never gets past one moment is unknown, and names the cause', ()
 });
 
 test.each<[object, RegExp]>([
-  [{ survive: [] }, /soak has "survive"/],
-  [{ survives: ['node gone'] }, /"node gone", which is not one of: node down/],
-  [{ bounds: { recovery: 1 } }, /soak.bounds has "recovery"/],
+  [{ survive: [] }, /soak.survive; did you mean survives/],
+  [{ survives: ['node gone'] }, /"node gone" in .*, which is not one of: node down/],
+  [{ bounds: { recovery: 1 } }, /"recovery" in model.soak.bounds.*did you mean "recoveryTicks"/],
   [{ bounds: { errorRate: { waived: '' } } }, /must be a finite number/],
   [{ bounds: { diskGrowth: 10 } }, /lets linear growth pass/],
-  [{ thinkTicks: Number.NaN }, /not a valid number of ticks/],
+  [{ thinkTicks: () => Number.NaN }, /not a valid number of ticks/],
   [{ condition: true }, /the model has none/],
 ])('a malformed soak is refused: %j', (changes, message) => {
   expect(() => soaked(undefined, changes)).toThrow(message);

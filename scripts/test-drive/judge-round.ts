@@ -3,6 +3,7 @@
  * object or its condition.
  */
 
+import { conditionVerdict } from '../../harness/conformance/model/check-results.ts';
 import type { Verdict } from '../../harness/conformance/result/result.ts';
 import { toHistory } from '../../harness/conformance/run/operations.ts';
 import { explainViolation } from '../../harness/consistency/linearizability/explain.ts';
@@ -48,7 +49,7 @@ export function judgeRound(
       verdict: 'unknown',
       words: `${condition.name} needs the steps of the nodes: add --steps`,
     };
-  const verdict = condition.judge({ world, steps: [] });
+  const verdict = conditionVerdict(condition, { world, steps: [] });
   if (verdict.verdict === 'ok') return verdict;
   const words = verdict.verdict === 'unknown' ? verdict.reason : verdict.words;
   return { verdict: verdict.verdict, words };

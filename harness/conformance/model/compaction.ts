@@ -13,6 +13,7 @@ import type {
 } from '../../../impl/protocol.ts';
 import { keyOf } from '../../simulation/key.ts';
 import { dataDifferences } from '../lib/data-difference.ts';
+import { synchronous } from './check-results.ts';
 
 /** Allows the states after a start to differ in representation. */
 export interface CompactionRule {
@@ -54,8 +55,10 @@ export function compactionProblem(
     const actual = attempt(() => program.start(node, stored(), files, now));
     if (typeof actual === 'string') return [`node ${node} throws after ${what}`, actual];
     const comparable = ({ state, effects }: Step<unknown>) => ({
-      state: rule === undefined ? state : rule.normalise(state, node),
-      effects: effects.map((effect) => rule?.normaliseEffect?.(effect) ?? effect),
+      state: rule === undefined ? state : synchronous(rule.normalise(state, node), 'compaction'),
+      effects: effects.map(
+        (effect) => synchronous(rule?.normaliseEffect?.(effect), 'compaction') ?? effect,
+      ),
     });
     const lines = difference(comparable(expected), comparable(actual));
     return lines && [`node ${node} starts differently after ${what}`, ...lines];

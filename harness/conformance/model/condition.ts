@@ -22,10 +22,13 @@ export type ConditionVerdict =
   | { readonly verdict: 'unknown'; readonly reason: string };
 
 /** A property of whole runs, given as the model's `condition`. It is checked after each run. */
-export interface Condition {
+export interface Condition<Result = ConditionVerdict> {
   /** As in `what the clients saw is not ...`. */
   readonly name: string;
   /** Set if `judge` reads `steps`. Only the simulator records them, so a real cluster cannot be checked. */
   readonly needsSteps?: boolean;
-  readonly judge: (run: FinishedRun) => ConditionVerdict;
+  readonly judge: (run: FinishedRun) => Result;
 }
+
+/** A condition as a model may state it: like any other check, it may also return true, false or a text. */
+export type StatedCondition = Condition<ConditionVerdict | boolean | string>;

@@ -1,5 +1,6 @@
 /** A model as its author writes it, and the defaults that complete it. */
 
+import type { StatedCondition } from './condition.ts';
 import type {
   Model,
   ModelConfig,
@@ -31,7 +32,12 @@ export type RunScopeDefinition = OlderRunScope;
 
 /** The argument of `defineModel`. */
 export interface ModelDefinition
-  extends Omit<Model, 'replay' | 'refine' | 'refineAlso' | 'run' | 'evidence' | 'configs'> {
+  extends Omit<
+    Model,
+    'replay' | 'refine' | 'refineAlso' | 'run' | 'evidence' | 'configs' | 'condition'
+  > {
+  /** A check of each finished run, beside the object or instead of it. */
+  readonly condition?: StatedCondition;
   /** A configuration that is only named, or has no `expect`, must hold with the counts in `recorded`. */
   readonly configs: readonly (string | Optional<ModelConfig, 'expect'>)[];
   /** Random replay: generous bounds and a realistic network. */

@@ -230,9 +230,11 @@ export interface Model extends ChecksBySetup {
     readonly variation?: Variation;
     /**
      * Must hold after the harness has healed partitions, restarted nodes and delivered all messages. Default: every
-     * call has been answered. Use `() => undefined` if a client may wait forever.
+     * call has been answered. Use `() => true` if a client may wait forever.
      */
-    readonly settled?: ((world: World, run: FinishedRun) => string | undefined) | undefined;
+    readonly settled?:
+      | ((world: World, run: FinishedRun) => boolean | string | undefined)
+      | undefined;
   };
   /** For exhaustive refinement: small bounds, the network as the spec has it. */
   readonly refine: RefineScope;

@@ -1,5 +1,6 @@
 /** Invariants on the state of a single node. They check mechanisms that lie below the specification. */
 import type { NodeId } from '../../../impl/protocol.ts';
+import { failureOf, problemOf, synchronous } from './check-results.ts';
 import { forgetComparison } from './compared.ts';
 
 /** A property of one node's state, checked after each of its steps. See `nodeInvariant`. */
@@ -26,13 +27,14 @@ export function nodeInvariant<State>(
   appliesTo: (state: State, node: NodeId) => boolean,
   holds: (state: State, node: NodeId) => boolean | string,
 ): NodeInvariant {
+  if (typeof appliesTo !== 'function' || typeof holds !== 'function')
+    throw new TypeError(`nodeInvariant '${name}' needs two functions: appliesTo and holds`);
   return {
     name,
     appliesTo: (state, node) => Boolean(appliesTo(state as State, node)),
     violation(state, node) {
-      if (!appliesTo(state as State, node)) return undefined;
-      const result = holds(state as State, node);
-      return result === true ? undefined : result || 'it does not hold';
+      if (!synchronous(appliesTo(state as State, node), name)) return undefined;
+      return failureOf(holds(state as State, node), name);
     },
   };
 }
@@ -45,7 +47,7 @@ export function violatedNodeInvariant(
 ): { readonly name: string; readonly problem: string } | undefined {
   for (const { name, violation } of invariants) {
     forgetComparison();
-    const problem = violation(state, node);
+    const problem = problemOf(violation(state, node), name);
     if (problem !== undefined) return { name, problem };
   }
   return undefined;

@@ -4,6 +4,7 @@
  */
 import type { Event } from '../../simulation/event.ts';
 import type { World } from '../../simulation/world.ts';
+import { problemOf, synchronous } from './check-results.ts';
 import type { FinishedRun } from './condition.ts';
 
 /** A step of a scenario that picks its events from the current world, such as the oldest message in flight. */
@@ -14,6 +15,9 @@ export type Moves = readonly (Event | Move | 'settle')[];
 
 /** An assertion about a finished run. Returns a description of the problem, or undefined if the assertion holds. */
 export type RunCheck = (run: FinishedRun) => string | undefined;
+
+/** Like any other check, an assertion may also return true or false. */
+type StatedCheck = (run: FinishedRun) => boolean | string | undefined;
 
 /** A scripted run in the model's replay scope. Build one with `scenario`. */
 export interface Scenario {
@@ -37,7 +41,7 @@ export interface ScenarioBuilder extends Scenario {
   /** Asserts that `describe` returns the expected text for the finished run; see `textIs`. */
   expect(describe: (run: FinishedRun) => string, ...expected: readonly string[]): ScenarioBuilder;
   /** Adds assertions about the finished run. The first one that fails is reported. */
-  check(...checks: readonly RunCheck[]): ScenarioBuilder;
+  check(...checks: readonly StatedCheck[]): ScenarioBuilder;
 }
 
 /**
@@ -59,7 +63,7 @@ function builderOf(base: Scenario): ScenarioBuilder {
   const play: ScenarioBuilder['play'] = (...moves) =>
     builderOf({ ...base, events: [...base.events, ...moves.flat()] });
   const check: ScenarioBuilder['check'] = (...checks) =>
-    builderOf({ ...base, wrong: allChecks(base.wrong, ...checks) });
+    builderOf({ ...base, wrong: combined(base.name, [base.wrong, ...checks]) });
   return {
     ...base,
     from: (source) => builderOf({ ...base, source }),
@@ -82,7 +86,7 @@ export function textIs(
 ): RunCheck {
   const text = expected.join('; ');
   return (run) => {
-    const actual = describe(run);
+    const actual = synchronous(describe(run), `expect ${text}`);
     return actual === text ? undefined : `expected '${text}', but got '${actual}'`;
   };
 }
@@ -92,10 +96,14 @@ export function textIs(
  *
  * @param checks Evaluated in order, until one fails.
  */
-export function allChecks(...checks: readonly RunCheck[]): RunCheck {
+export function allChecks(...checks: readonly StatedCheck[]): RunCheck {
+  return combined('allChecks', checks);
+}
+
+function combined(name: string, checks: readonly StatedCheck[]): RunCheck {
   return (run) => {
     for (const check of checks) {
-      const problem = check(run);
+      const problem = problemOf(check(run), name);
       if (problem !== undefined) return problem;
     }
     return undefined;

@@ -6,7 +6,7 @@ import type { SequentialObject } from '../../consistency/history.ts';
 import type { Event } from '../../simulation/event.ts';
 import type { Fault } from '../../simulation/fault.ts';
 import type { RecordedOperation, World, WorldOptions } from '../../simulation/world.ts';
-import type { Condition } from './condition.ts';
+import type { StatedCondition } from './condition.ts';
 import type { NodeInvariant } from './node-invariant.ts';
 import type { StepProperty } from './step-property.ts';
 import type { Stress, StressRun } from './stress-scope.ts';
@@ -257,7 +257,7 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   /** Default: the model's `object`. */
   readonly object?: PerSetting<Setting, SequentialObject<Any, Any, Any> | Waiver>;
   /** `true` checks the model's `condition`, which must not need steps. Default: none is checked. */
-  readonly condition?: PerSetting<Setting, true | Condition | Waiver>;
+  readonly condition?: PerSetting<Setting, true | StatedCondition | Waiver>;
   /** Default: the model's `invariants`. */
   readonly invariants?: PerSetting<Setting, readonly NodeInvariant[]>;
   /** Default: the model's `stepProperties`. */

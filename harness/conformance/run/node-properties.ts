@@ -8,6 +8,7 @@ import { dataDifferences } from '../lib/data-difference.ts';
 import { cut } from '../lib/text.ts';
 import { callModel } from '../mapping/dictionary.ts';
 import { type Finding, violatedProperty } from '../mapping/finding.ts';
+import { failureOf, problemOf } from '../model/check-results.ts';
 import { type CompactionRule, compactionProblem } from '../model/compaction.ts';
 import { comparisonLines, forgetComparison } from '../model/compared.ts';
 import type { Model } from '../model/model.ts';
@@ -57,7 +58,7 @@ export function checkNodeStep(
       onApplied?.(name);
       forgetComparison();
       const result = holds(step);
-      if (result === true) return undefined;
+      if (failureOf(result, name) === undefined) return undefined;
       const why = typeof result === 'string' && result !== '' ? `: ${result}` : '';
       const compared = comparisonLines();
       const details = compared.length > 0 || why !== '' ? compared : changeLines(step);
@@ -96,7 +97,7 @@ function checkNode(
       if (appliesTo?.(state, node) === false) return undefined;
       onApplied?.(name);
       forgetComparison();
-      const problem = violation(state, node);
+      const problem = problemOf(violation(state, node), name);
       if (problem === undefined) return undefined;
       return violatedProperty(
         name,

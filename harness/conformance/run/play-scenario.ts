@@ -7,6 +7,7 @@ import { settle } from '../../simulation/settle.ts';
 import { callModel, ModelError } from '../mapping/dictionary.ts';
 import type { Finding } from '../mapping/finding.ts';
 import type { Session } from '../mapping/session.ts';
+import { problemOf } from '../model/check-results.ts';
 import type { Model } from '../model/model.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { type Checks, type OpenRun, type Run, startRun } from './run.ts';
@@ -27,7 +28,10 @@ export function failingScenario(
     onRun?.(finished);
     if (finished.found !== undefined) return { ...finished, found: finished.found };
     const problem =
-      impossible ?? problemIn(() => callModel('its assertion', () => scenario.wrong(finished)));
+      impossible ??
+      problemIn(() =>
+        callModel('its assertion', () => problemOf(scenario.wrong(finished), scenario.name)),
+      );
     if (problem === undefined) continue;
     const { name } = scenario;
     return {

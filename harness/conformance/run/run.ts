@@ -16,6 +16,7 @@ import { isInterrupted } from '../mapping/dictionary.ts';
 import type { Finding } from '../mapping/finding.ts';
 import { furtherSessions } from '../mapping/further-mappings.ts';
 import type { Explained, Session } from '../mapping/session.ts';
+import { conditionVerdict, problemOf, triedObject } from '../model/check-results.ts';
 import type { Condition, FinishedRun } from '../model/condition.ts';
 import type { Model, Scope } from '../model/model.ts';
 import { isWithinClockBounds } from '../model/timed/clock-scope.ts';
@@ -315,7 +316,7 @@ export function checkClients(checks: Checks, run: FinishedRun): CheckOutcome {
 }
 
 function checkCondition({ condition }: Checks, run: FinishedRun): CheckOutcome {
-  const verdict = condition?.judge(run) ?? { verdict: 'ok' };
+  const verdict = conditionVerdict(condition, run);
   if (verdict.verdict === 'ok') return { found: undefined, unjudged: undefined };
   if (verdict.verdict === 'unknown') return { found: undefined, unjudged: verdict.reason };
   const { broken, words } = verdict;
@@ -330,7 +331,9 @@ function checkHistory(checks: Checks, world: World): CheckOutcome {
   const { object } = checks;
   if (object === undefined) return { found: undefined, unjudged: undefined };
   const history = toHistory(world.history);
-  const verdict = checkLinearizable(history, object, { stepsMax: checkerStepsMax });
+  const verdict = checkLinearizable(history, triedObject(object, history), {
+    stepsMax: checkerStepsMax,
+  });
   if (verdict.verdict === 'ok') return { found: undefined, unjudged: undefined };
   if (verdict.verdict === 'unknown') return { found: undefined, unjudged: verdict.reason };
   const { name } = object;
@@ -346,7 +349,7 @@ function checkHistory(checks: Checks, world: World): CheckOutcome {
 }
 
 function checkSettled(checks: Checks, run: FinishedRun, end: Settled['end']): Finding | undefined {
-  const problem = checks.settled?.(run.world, run);
+  const problem = problemOf(checks.settled?.(run.world, run), 'settled');
   if (problem === undefined) return undefined;
   const message =
     end === 'quiet' ? problem : `${problem} (the system does not become quiescent: ${end})`;

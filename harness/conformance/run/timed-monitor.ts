@@ -7,6 +7,7 @@ import { linkBetween } from '../../simulation/link.ts';
 import type { World } from '../../simulation/world.ts';
 import { callModel } from '../mapping/dictionary.ts';
 import { type Finding, violatedProperty } from '../mapping/finding.ts';
+import { problemOf } from '../model/check-results.ts';
 import type { TimedObserver, TimedProperty, TimedStep } from '../model/timed/timed-property.ts';
 import { type CopyTimes, copyTimes } from './copy-times.ts';
 import type { StartMonitor } from './monitor.ts';
@@ -43,11 +44,11 @@ export class ObservedRun {
     let found: Finding | undefined;
     for (const [index, observer] of this.observers.entries()) {
       for (const nodes of disturbances) observer.disturbed?.(now, nodes);
-      let problem: string | undefined;
-      if (event.type === 'elapse') problem = observer.advance(now);
-      else if (isStep) problem = observer.step(nodeStep(step, now));
-      if (problem === undefined) continue;
       const { name } = this.#properties[index] as TimedProperty;
+      let problem: string | undefined;
+      if (event.type === 'elapse') problem = problemOf(observer.advance(now), name);
+      else if (isStep) problem = problemOf(observer.step(nodeStep(step, now)), name);
+      if (problem === undefined) continue;
       found ??= violatedProperty(name, `timed property "${name}" is violated: ${problem}`);
     }
     return found;

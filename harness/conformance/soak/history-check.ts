@@ -2,6 +2,7 @@
 import { explainViolation } from '../../consistency/linearizability/explain.ts';
 import { checkLinearizable } from '../../consistency/linearizability/linearizability.ts';
 import type { World } from '../../simulation/world.ts';
+import { conditionVerdict, triedObject } from '../model/check-results.ts';
 import { toHistory } from '../run/operations.ts';
 import { isWaiver, type Plan, resolved } from './plan.ts';
 import { SoakError } from './soak-error.ts';
@@ -27,7 +28,7 @@ export function checkObject({ model, setting }: Plan, world: World): HistoryVerd
   if (isWaiver(object)) return { name, verdict: 'skipped', text: () => object.waived };
   const history = toHistory(world.history);
   const stepsMax = stepsPerOperation * Math.max(500, history.length);
-  const result = checkLinearizable(history, object, { stepsMax });
+  const result = checkLinearizable(history, triedObject(object, history), { stepsMax });
   if (result.verdict === 'ok') return { name, verdict: 'ok' };
   if (result.verdict === 'unknown') return { name, verdict: 'unknown', text: () => result.reason };
   return { name, verdict: 'violation', text: () => explainViolation(history, object, result) };
@@ -48,7 +49,7 @@ function checkCondition({ model, setting }: Plan, world: World): HistoryVerdict 
     `soak.condition: "${name}" reads steps, which a soak does not keep`,
   );
   if (condition.needsSteps === true) throw needsSteps;
-  const result = condition.judge({
+  const result = conditionVerdict(condition, {
     world,
     get steps(): never {
       throw needsSteps;

@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
+import { failureOf } from '../model/check-results.ts';
 import type { SoakCheck, SoakView } from '../model/soak-scope.ts';
 import type { TimedStep } from '../model/timed/timed-property.ts';
 import { createRandom, seedOf } from '../run/random.ts';
@@ -164,8 +165,8 @@ export class Session {
     for (const check of this.plan.model.soak.checks ?? []) {
       if (!('at' in check) || check.at !== moment) continue;
       this.checked.add(check.name);
-      const result = check.holds(this.view());
-      if (result !== true) this.#violateNow(check.name, result || 'it does not hold');
+      const problem = failureOf(check.holds(this.view()), check.name);
+      if (problem !== undefined) this.#violateNow(check.name, problem);
     }
   }
 
@@ -194,7 +195,7 @@ export class Session {
       if (!('withinTicks' in check)) continue;
       this.checked.add(check.name);
       const result = hasFault || check.holds(this.view());
-      if (result === true) {
+      if (failureOf(result, check.name) === undefined) {
         this.#falseSince.delete(check);
         continue;
       }

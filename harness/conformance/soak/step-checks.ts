@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../../impl/protocol.ts';
 import { filesOf } from '../../simulation/disk.ts';
+import { failureOf, problemOf } from '../model/check-results.ts';
 import { compactionProblem } from '../model/compaction.ts';
 import { comparisonLines, forgetComparison } from '../model/compared.ts';
 import { type NodeInvariant, violatedNodeInvariant } from '../model/node-invariant.ts';
@@ -80,7 +81,7 @@ export class StepChecks {
     const disturbed = this.#isDisturbed() ? this.#plan.protocol.nodes : [];
     for (const { name, observer } of this.#observers) {
       for (const node of disturbed) observer.disturbed?.(now, [node]);
-      const problem = observer.advance(now);
+      const problem = problemOf(observer.advance(now), name);
       if (problem !== undefined) this.#onViolation(name, problem);
     }
   }
@@ -109,7 +110,7 @@ export class StepChecks {
     if (step.event.type === 'restart') this.disturbedUntil = Math.max(this.disturbedUntil, step.at);
     this.advance();
     for (const { name, observer } of this.#observers) {
-      const problem = observer.step(step);
+      const problem = problemOf(observer.step(step), name);
       if (problem !== undefined) this.#onViolation(name, problem, step.node);
     }
   }
@@ -140,8 +141,8 @@ export class StepChecks {
       if (!appliesTo(step)) continue;
       this.#applied.add(name);
       forgetComparison();
-      const result = holds(step);
-      if (result !== true) this.#onViolation(name, withValues(result || 'it does not hold'), node);
+      const problem = failureOf(holds(step), name);
+      if (problem !== undefined) this.#onViolation(name, withValues(problem), node);
     }
   }
 }

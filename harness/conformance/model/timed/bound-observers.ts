@@ -1,5 +1,6 @@
 /** The observers of `within` and `notBefore`. They share the bookkeeping of obligations, and differ in the verdict. */
 import type { NodeId } from '../../../../impl/protocol.ts';
+import { synchronous } from '../check-results.ts';
 import type { BoundRule, Keys, NotBeforeRule, WithinRule } from './bound-rule.ts';
 import type { ObservedDriver, TimedCounts, TimedObserver, TimedStep } from './timed-property.ts';
 import { Tolerance } from './tolerance.ts';
@@ -18,7 +19,7 @@ interface Obligation {
 
 function listOf(keys: Keys): readonly string[] {
   if (keys === undefined || typeof keys === 'boolean') return keys === true ? [''] : [];
-  return typeof keys === 'object' ? Array.from(keys, String) : [String(keys)];
+  return typeof keys === 'object' ? Array.from(synchronous(keys, 'timed'), String) : [String(keys)];
 }
 
 abstract class BoundObserver<State, Rule extends BoundRule<State>> implements TimedObserver {

@@ -4,7 +4,7 @@ import type { Arbitrary } from 'fast-check';
 import type { Envelope, NodeId, Outcome, Protocol } from '../../../impl/protocol.ts';
 import type { SequentialObject } from '../../consistency/history.ts';
 import type { Event } from '../../simulation/event.ts';
-import type { Fault } from '../../simulation/fault.ts';
+import { type Fault, faultKinds, isFaultOf } from '../../simulation/fault.ts';
 import type { RecordedOperation, World, WorldOptions } from '../../simulation/world.ts';
 import type { StatedCondition } from './condition.ts';
 import type { NodeInvariant } from './node-invariant.ts';
@@ -131,6 +131,10 @@ export interface LastingFault<Setting = Any, Memory = Any> {
   /** Selects messages that do not arrive. A lossy link loses them, and a reliable link holds them back. */
   readonly blocks?: (message: Envelope, target: NodeId) => boolean;
 }
+
+export const transientFaultKinds: readonly Fault[] = faultKinds.filter(
+  (fault) => !isFaultOf(fault, 'clock'),
+);
 
 /** The transient faults of a run. */
 export interface TransientFaults<Setting = Any> {

@@ -1,5 +1,4 @@
 /** The fields of a model's `soak`. soak/plan.ts checks the values that depend on a run's setting. */
-import { faultKinds, isFaultOf } from '../../../simulation/fault.ts';
 import {
   type Growth,
   type LastingFault,
@@ -8,6 +7,7 @@ import {
   type SoakCheck,
   type SoakScope,
   type TransientFaults,
+  transientFaultKinds,
   type Waiver,
 } from '../soak-scope.ts';
 import { type Stress, stressConditions } from '../stress-scope.ts';
@@ -99,7 +99,7 @@ export const soak: Rule = section<SoakScope>({
   },
   finalReads: callback,
   faults: section<TransientFaults>({
-    kinds: listOf(oneOf(faultKinds.filter((fault) => !isFaultOf(fault, 'clock')))),
+    kinds: listOf(oneOf(transientFaultKinds)),
     crashable: orComputed(texts),
     downMax: orComputed(number),
     crashesMax: orComputed(number),

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
-import type { LastingFaultKind } from '../../../../harness/conformance/model/soak-scope.ts';
-import { lastingFaultKinds } from '../../../../harness/conformance/soak/lasting-fault.ts';
+import {
+  lastingFaultKinds,
+  transientFaultKinds,
+} from '../../../../harness/conformance/model/soak-scope.ts';
 import { performRun } from '../../../../harness/conformance/soak/phases.ts';
-import { planOf, transientFaultKinds } from '../../../../harness/conformance/soak/plan.ts';
+import { planOf } from '../../../../harness/conformance/soak/plan.ts';
 import { applyAll } from '../../../../harness/simulation/apply.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
 import { createWorld } from '../../../../harness/simulation/start.ts';
@@ -33,7 +35,7 @@ test.each(Object.entries(links))(
       options,
       faults: { kinds: transientFaultKinds, diskFaultsMax: 5 },
       survives: [],
-      recoversFrom: (lastingFaultKinds as LastingFaultKind[]).map((kind) =>
+      recoversFrom: lastingFaultKinds.map((kind) =>
         kind === 'one link cut' ? { kind, among: ['s', 'm1'] } : kind,
       ),
       object: { waived: 'disks are lost' },

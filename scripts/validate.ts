@@ -72,7 +72,7 @@ export async function validate(
   const again = command('npx', 'lockstep', 'validate', name, ...files.map(shortPath), ...typed);
   const check = async (opened: OpenedTrace, asRecorded: AsRecorded): Promise<Validated> => {
     const { spec, config } = await source.load(opened.header);
-    const { trace, remarks, skipped } = opened.read(asRecorded(spec));
+    const { trace, remarks, skipped, reading } = opened.read(asRecorded(spec));
     const emitted =
       options.emit === undefined
         ? {}
@@ -83,7 +83,13 @@ export async function validate(
       ...(json === true ? { reproduce: again } : {}),
       ...(frontier === undefined ? {} : { frontierMax: frontier }),
     });
-    return { ...checked, skipped, remarks: [...remarks, ...(checked.remarks ?? [])], ...emitted };
+    return {
+      ...checked,
+      skipped,
+      ...(reading && { reading }),
+      remarks: [...remarks, ...(checked.remarks ?? [])],
+      ...emitted,
+    };
   };
   const work = async (): Promise<Validated> => {
     const opened = openTrace(files, options, { scratch, isLate: () => secondsLeft() <= 0 });
@@ -105,6 +111,8 @@ export async function validate(
 
 interface Validated extends ValidateResult {
   readonly skipped: number;
+  /** How logs were read, with one line for each topic. */
+  readonly reading?: readonly string[];
   /** The path of the module for TLC. */
   readonly emitted?: string;
 }
@@ -163,6 +171,7 @@ function printResult(result: Validated, again: string): void {
     duration(seconds),
   ];
   print(parts.join('  '));
+  for (const line of result.reading ?? []) print(`  ${plain(line)}`);
   for (const remark of result.remarks ?? []) print(colors.yellow(`  ${plain(remark)}`));
   const report = (failure ?? result.suspect)?.story;
   if (report !== undefined) print(plain(report));

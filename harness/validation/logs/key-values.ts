@@ -5,6 +5,8 @@ export interface Pairs {
   readonly head: string;
   /** Undefined if a quote is not closed or is followed by other text, or if two records share the line. */
   readonly fields: Readonly<Record<string, string>> | undefined;
+  /** The first values of the keys that are repeated. `fields` has the last. */
+  readonly shadowed?: Readonly<Record<string, string>> | undefined;
 }
 
 const firstKey = /(?<!\S)[A-Za-z_@][\w.@/-]*=/;
@@ -16,6 +18,7 @@ export function pairsOf(text: string): Pairs {
   if (start < 0) return { head: text, fields: {} };
   const head = text.slice(0, start);
   const fields = new Map<string, string>();
+  const shadowed = new Map<string, string>();
   let open: string | undefined;
   token.lastIndex = start;
   for (let found = token.exec(text); found !== null; found = token.exec(text)) {
@@ -28,11 +31,16 @@ export function pairsOf(text: string): Pairs {
     // The logger's own time comes before an attribute of that name.
     else if (key === 'time' && fields.has(key)) open = undefined;
     else {
+      if (fields.has(key) && !shadowed.has(key)) shadowed.set(key, fields.get(key) as string);
       fields.set(key, quoted === undefined ? bare : unescaped(quoted));
       open = quoted === undefined ? key : undefined;
     }
   }
-  return { head, fields: Object.fromEntries(fields) };
+  return {
+    head,
+    fields: Object.fromEntries(fields),
+    shadowed: shadowed.size === 0 ? undefined : Object.fromEntries(shadowed),
+  };
 }
 
 /** Escapes that JSON lacks, such as Go's `\x00`, are left as they are. */

@@ -19,6 +19,8 @@ export interface LogMapping {
   readonly node?: string | undefined;
   /** The largest difference between two nodes' clocks, in milliseconds. */
   readonly skew?: number | undefined;
+  /** Whether one process wrote each file, whatever nodes and hosts its lines name. */
+  readonly fileOrder?: boolean | undefined;
   /** By message or pattern. The first rule that applies is used. A message without rules is no event. */
   readonly events: ReadonlyMap<string, readonly Rule[]>;
   /** Replacements for the values of fields, by their text. */
@@ -30,7 +32,15 @@ export interface LogMapping {
 export const noMapping: LogMapping = { events: new Map(), values: new Map(), header: {} };
 
 export const lineFields: readonly string[] = ['action', 'args', 'actions', 'state', 'before'];
-const ownFields: readonly string[] = ['message', 'time', 'node', 'skew', 'events', 'values'];
+const ownFields: readonly string[] = [
+  'message',
+  'time',
+  'node',
+  'skew',
+  'fileOrder',
+  'events',
+  'values',
+];
 const headerFields: readonly string[] = [
   'config',
   'constants',
@@ -47,9 +57,11 @@ const headerFields: readonly string[] = [
 export function parseMapping(text: string, file: string): LogMapping {
   try {
     const json = objectOf(parseJson(text), 'a mapping', [...ownFields, ...headerFields]);
-    const { message, time, node, skew, events = {}, values = {}, ...header } = json;
+    const { message, time, node, skew, fileOrder, events = {}, values = {}, ...header } = json;
     if (skew !== undefined && !(typeof skew === 'number' && skew >= 0 && Number.isFinite(skew)))
       throw new TypeError('skew must be a number of milliseconds, at least 0');
+    if (fileOrder !== undefined && typeof fileOrder !== 'boolean')
+      throw new TypeError('fileOrder must be true or false');
     const rules = Object.entries(objectOf(events, 'events')).map(
       ([name, each]) => [name, rulesOf(each, name)] as const,
     );
@@ -58,6 +70,7 @@ export function parseMapping(text: string, file: string): LogMapping {
       time: nameOf(time, 'time'),
       node: nameOf(node, 'node'),
       skew,
+      fileOrder,
       events: new Map(rules),
       values: new Map(Object.entries(objectOf(values, 'values'))),
       header,

@@ -16,6 +16,8 @@ export interface LogRecord {
   /** The text before the fields. */
   readonly head: string;
   readonly fields: Fields;
+  /** The first values of the pairs whose key is repeated. */
+  readonly shadowed?: Fields | undefined;
   /** The text of the JSON object, if the record has one. */
   readonly json?: string;
   /** The fields of the envelope. */
@@ -118,7 +120,7 @@ function recordsIn(raw: string, line: number, file: string): readonly LogRecord[
 }
 
 function textRecord(text: string, line: number): LogRecord {
-  const { head, fields } = pairsOf(text);
+  const { head, fields, shadowed } = pairsOf(text);
   const brace = head.search(opening);
   const count = (mark: string): number => text.split(mark).length - 1;
   // The second form is the end of an object, as at the start of a file that was cut by size.
@@ -126,7 +128,8 @@ function textRecord(text: string, line: number): LogRecord {
     const damage = count('{') > count('}') ? 'cut off' : 'malformed';
     return { line, text, head: text.slice(0, Math.max(brace, 0)), fields: {}, damage };
   }
-  if (fields !== undefined || head !== '') return { line, text, head, fields: fields ?? {} };
+  if (fields !== undefined || head !== '')
+    return { line, text, head, fields: fields ?? {}, shadowed };
   return { line, text, head, fields: {}, damage: count('"') % 2 === 1 ? 'cut off' : 'malformed' };
 }
 

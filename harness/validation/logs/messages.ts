@@ -5,7 +5,8 @@
 import { unescaped } from './key-values.ts';
 import { isTraceLine, type LogMapping, lineFields, type Rule } from './log-mapping.ts';
 import { type Fields, fieldOf, type LogRecord, textOf, withoutColours } from './log-records.ts';
-import { isMentioned, matchOf, type Pattern, patternOf } from './pattern.ts';
+import { earliestMatchOf, isMentioned, matchOf, type Pattern, patternOf } from './pattern.ts';
+import { delimiter, isProse, leadOf } from './prefix.ts';
 
 export interface EventMeaning {
   readonly kind: 'event';
@@ -16,6 +17,12 @@ export interface EventMeaning {
   readonly fields: Fields;
   /** The text before the message. */
   readonly prefix: string;
+  /** The field with the message. Undefined in plain text. */
+  readonly field: string | undefined;
+  /** In plain text: the words before the message that the rule does not account for. */
+  readonly lead?: string | undefined;
+  /** The fields, if the pattern fits in a second way or a key is repeated. */
+  readonly otherFields?: Fields | undefined;
 }
 
 export type Meaning =
@@ -33,16 +40,11 @@ interface Entry {
 interface Candidate {
   readonly message: string;
   readonly prefix: string;
+  readonly field?: string;
 }
 
 const messageFields: readonly string[] = ['msg', 'message', 'event', '@m', 'fields.message'];
-const levels = 'TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|FATAL|CRITICAL|DBG|INF|WRN|ERR';
-/** In plain text, a message begins after a separator, a time, a source position or a level. */
-const delimiter = new RegExp(
-  String.raw`\t|\s\s|(?<!["']):\s|[\]|>]\s|\s-\s|:\d[\d.,]*(?:Z| ?[+-]\d\d:?\d\d| UTC)?\s|\b(?:${levels})(?::[\w.]+:|\s)`,
-  'gi',
-);
-const delimitersMax = 16;
+const delimitersMax = 24;
 /** zap's console format has tabs between the time, the level, perhaps the logger and the caller, and the message. */
 const zapConsole = /^\S+\t[A-Za-z]+\t/;
 
@@ -74,36 +76,66 @@ export class Messages {
       return this.#mayBeEvent(record)
         ? { kind: 'unread', why: `is ${damage}` }
         : { kind: 'other', label: damage };
-    const own = this.#messageOf(record);
+    const own = this.#messageOf(record, this.#names);
     const inHead = candidatesIn(head);
     const candidates =
       own === undefined
-        ? [...inHead, ...(head === text || raw.text === raw.json ? [] : candidatesIn(text))]
-        : [{ message: own, prefix: head }, ...inHead];
+        ? [
+            ...inHead,
+            ...(head === text || raw.text === raw.json
+              ? []
+              : [...withoutColon(inHead), ...candidatesIn(text)]),
+          ]
+        : [own, ...inHead];
     const found = this.#entries.size === 0 ? traceLineOf(record) : this.#lookUp(record, candidates);
     if (found !== undefined) return found;
     const isZap = zapConsole.test(head);
-    const message = isZap ? head.trimEnd().split('\t').at(-1) : own;
-    const why = this.#doubtAbout(record, message);
+    const message = isZap ? head.trimEnd().split('\t').at(-1) : own?.message;
+    const why = this.#doubtAbout(record, message) ?? this.#inOtherField(record, own);
     return why === undefined ? other(message ?? inHead.at(-1)?.message) : { kind: 'unread', why };
   }
 
-  #messageOf({ fields, outer }: LogRecord): string | undefined {
-    for (const name of this.#names) {
-      const value = fieldOf(fields, name) ?? (outer && fieldOf(outer, name));
+  #messageOf({ fields, outer, head }: LogRecord, names: readonly string[]): Candidate | undefined {
+    for (const field of names) {
+      const value = fieldOf(fields, field) ?? (outer && fieldOf(outer, field));
       if (typeof value === 'string' || typeof value === 'number')
-        return cleaned(String(value)).trim();
+        return { message: cleaned(String(value)).trim(), prefix: head, field };
     }
     return undefined;
   }
 
-  /** Whole messages come before patterns. A pattern takes as little of a line's prefix as it can. */
+  #inOtherField(record: LogRecord, own: Candidate | undefined): string | undefined {
+    const next =
+      own &&
+      this.#messageOf(
+        record,
+        this.#names.filter((name) => name !== own.field),
+      );
+    return next !== undefined && this.#lookUp(record, [next])?.kind === 'event'
+      ? `matches a rule in the field ${next.field}, but not in ${own?.field} (choose with --message-field)`
+      : undefined;
+  }
+
+  /** A rule that accounts for the words before a match takes precedence. */
   #lookUp(record: LogRecord, candidates: readonly Candidate[]): Meaning | undefined {
+    const found = this.#firstMatch(record, candidates, this.#patterns);
+    if (found?.kind !== 'event' || !isProse(found.lead ?? '')) return found;
+    const longer = candidates.filter(({ prefix }) => prefix.length < found.prefix.length);
+    const anchored = this.#patterns.filter(({ pattern }) => !beginsOpen(pattern));
+    return this.#firstMatch(record, longer, anchored) ?? found;
+  }
+
+  /** Whole messages come before patterns. A pattern takes as little of a line's prefix as it can. */
+  #firstMatch(
+    record: LogRecord,
+    candidates: readonly Candidate[],
+    patterns: readonly Entry[],
+  ): Meaning | undefined {
     for (const candidate of candidates) {
       const entry = this.#entries.get(candidate.message);
       if (entry !== undefined) return applied(entry, record, candidate, undefined);
     }
-    for (const entry of this.#patterns) {
+    for (const entry of patterns) {
       for (const candidate of candidates.toReversed()) {
         const values = matchOf(entry.pattern, candidate.message);
         if (values !== undefined) return applied(entry, record, candidate, values);
@@ -182,13 +214,25 @@ function candidatesIn(text: string): readonly Candidate[] {
   });
 }
 
+/** hclog puts a colon between the message and its pairs. */
+function withoutColon(candidates: readonly Candidate[]): readonly Candidate[] {
+  return candidates.flatMap(({ message, prefix }) =>
+    message.endsWith(':') ? [{ message: message.slice(0, -1), prefix }] : [],
+  );
+}
+
+/** Whether the pattern allows any text before its first word. */
+function beginsOpen({ literals, names }: Pattern): boolean {
+  return literals[0] === '' && names[0]?.endsWith('...') === true;
+}
+
 function applied(
-  { key, rules }: Entry,
+  { key, rules, pattern }: Entry,
   record: LogRecord,
-  { message, prefix }: Candidate,
+  { message, prefix, field }: Candidate,
   values: Fields | undefined,
 ): Meaning {
-  const { outer } = record;
+  const { outer, shadowed } = record;
   const fields =
     (outer ?? values) === undefined ? record.fields : { ...outer, ...record.fields, ...values };
   const rule = rules.find(({ where }) =>
@@ -196,9 +240,11 @@ function applied(
       ([name, value]) => textOf(fieldOf(fields, name) ?? null) === textOf(value),
     ),
   );
-  return rule === undefined
-    ? other(message)
-    : { kind: 'event', key, template: rule.line, fields, prefix };
+  if (rule === undefined) return other(message);
+  const earliest = values && earliestMatchOf(pattern, message);
+  const otherFields = (earliest ?? shadowed) && { ...fields, ...shadowed, ...values, ...earliest };
+  const lead = field !== undefined || beginsOpen(pattern) ? undefined : leadOf(prefix);
+  return { kind: 'event', key, template: rule.line, fields, prefix, field, lead, otherFields };
 }
 
 /** Without rules, a JSON record with the fields of a trace is an event. */
@@ -206,5 +252,5 @@ function traceLineOf({ json, fields, head }: LogRecord): Meaning | undefined {
   if (json === undefined || !isTraceLine(fields)) return undefined;
   const names = lineFields.filter((name) => Object.hasOwn(fields, name));
   const template = Object.fromEntries(names.map((name) => [name, `{${name}}`]));
-  return { kind: 'event', key: '', template, fields, prefix: head };
+  return { kind: 'event', key: '', template, fields, prefix: head, field: names[0] };
 }

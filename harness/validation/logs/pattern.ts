@@ -42,6 +42,25 @@ export function matchOf(
   );
 }
 
+/** `matchOf` takes the last place for each literal. This takes the first, if a literal has several. */
+export function earliestMatchOf(
+  { literals, names }: Pattern,
+  text: string,
+): Record<string, string> | undefined {
+  const inner = literals.slice(1, -1);
+  if (inner.includes('') || inner.every((each) => text.indexOf(each) === text.lastIndexOf(each)))
+    return undefined;
+  const mirrored = (part: string): string => part.split('').reverse().join('');
+  const values = matchOf(
+    { literals: literals.map(mirrored).reverse(), names: names.toReversed() },
+    mirrored(text),
+  );
+  return (
+    values &&
+    Object.fromEntries(Object.entries(values).map(([name, value]) => [name, mirrored(value)]))
+  );
+}
+
 /** Adds a placeholder and the literal after it. At each place, the prefix that ends last leaves the shortest value. */
 function extended(
   prefixes: readonly Prefix[],

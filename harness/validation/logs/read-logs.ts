@@ -5,16 +5,24 @@
 import type { LoadedSpec } from '../../tla/engine.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { checkedHeader, TraceError, type TraceHeader } from '../trace/header.ts';
-import { LineErrors, readEvent, type TraceEvent } from '../trace/trace.ts';
+import { LineErrors, readEvent, type Trace, type TraceEvent } from '../trace/trace.ts';
+import { Clocks } from './clocks.ts';
+import { type NodeNames, nodeNames } from './file-names.ts';
+import { type Evidence, guessesOf, likeliestInterpretation } from './guesses.ts';
+import { Leads } from './leads.ts';
+import { formOf, LogFile, type StoredEvent } from './log-file.ts';
 import { filled, type LogMapping } from './log-mapping.ts';
 import { type Fields, fieldOf, type LogRecord, textOf } from './log-records.ts';
-import { mergeByTime, NodeLog, type StoredEvent } from './merge.ts';
-import { type EventMeaning, Messages } from './messages.ts';
-import { alternatives, likeliest, type Strings } from './readings.ts';
+import { mergeByTime } from './merge.ts';
+import { type EventMeaning, type Meaning, Messages } from './messages.ts';
+import { hostOf } from './prefix.ts';
+import { alternatives, likeliest, type Strings, stringsOf } from './readings.ts';
 import { Skipped, type Unread } from './skipped.ts';
+import { Sources } from './sources.ts';
 import { lazy, type Scratch } from './spool.ts';
 import { type OpenedTrace, type ReadTrace, readAt, storedTrace } from './stored-trace.ts';
-import { type Timestamp, timeOf } from './timestamps.ts';
+import { timesOf } from './timestamps.ts';
+import { type Interpretation, writersOf } from './writers.ts';
 
 export interface Log {
   readonly file: string;
@@ -28,14 +36,10 @@ interface Template {
   readonly names: readonly string[];
 }
 
-interface Pending {
-  readonly log: NodeLog;
-  readonly event: StoredEvent;
-  readonly time: Timestamp | undefined;
-}
-
-/** The limit on the events with one timestamp that are spread over its interval together. */
-const pendingMax = 10_000;
+/** A report shows this much of a line. */
+const shownMax = 300;
+/** Syslog writes this in place of equal lines. */
+const repetition = /last message repeated \d+ time/;
 
 export function isHeader({ fields, json }: LogRecord): boolean {
   return fields.trace === 'lockstep' && json !== undefined;
@@ -67,9 +71,11 @@ class LogReader {
   readonly #messages: Messages;
   readonly #errors = new LineErrors();
   readonly #skipped = new Skipped();
-  readonly #files: string[] = [];
-  readonly #ascending = new Set<string>();
-  readonly #nodes: NodeLog[] = [];
+  readonly #files: LogFile[] = [];
+  readonly #clocks = new Clocks();
+  readonly #leads = new Leads();
+  readonly #sources = new Sources();
+  readonly #ambiguous: Evidence['ambiguous'] = {};
   /** By their JSON. */
   readonly #templates = new Map<string, Template>();
   readonly #used = new Set<string>();
@@ -81,10 +87,9 @@ class LogReader {
   }
 
   add({ file, records }: Log): void {
-    this.#files.push(file);
-    this.#ascending.add(file);
-    const nodes = new Map<string, NodeLog>();
-    const pending: Pending[] = [];
+    const log = new LogFile(file, this.#scratch);
+    this.#files.push(log);
+    let followsEvent = false;
     let cutOff: Unread | undefined;
     let [hasFields, hasBrace] = [false, false];
     for (const record of records) {
@@ -97,26 +102,25 @@ class LogReader {
         continue;
       }
       const { line, damage } = record;
-      const meaning = this.#messages.meaningOf(record);
+      const meaning: Meaning =
+        followsEvent && repetition.test(record.text)
+          ? { kind: 'unread', why: 'stands for repeated lines' }
+          : this.#messages.meaningOf(record);
+      followsEvent = meaning.kind === 'event';
       if (meaning.kind === 'other') this.#skipped.other(meaning.label);
-      else if (meaning.kind === 'event') {
-        const next = this.#errors.attempt(`${file}:${line}`, () =>
-          this.#eventOf(record, meaning, file, nodes),
-        );
-        if (next !== undefined) this.#enqueue(pending, next);
-      } else {
-        const unread = { file, line, why: meaning.why, notBefore: pending.at(-1)?.time?.nanos };
+      else if (meaning.kind === 'event')
+        this.#errors.attempt(`${file}:${line}`, () => this.#addEvent(record, meaning, log));
+      else {
+        const unread = { file, line, why: meaning.why, notBefore: log.last?.nanos };
         if (damage === 'cut off') cutOff = unread;
         else this.#skipped.unread(unread);
       }
     }
-    flush(pending);
     if (cutOff !== undefined) this.#skipped.cutOff(cutOff);
-    if (hasBrace && !hasFields && nodes.size === 0)
+    if (hasBrace && !hasFields && log.length === 0)
       throw new TraceError(
         `${file} has no line with a JSON object; a log must have one on each line`,
       );
-    for (const node of nodes.values()) this.#nodes.push(node);
   }
 
   #addHeader({ fields, line }: LogRecord, file: string): void {
@@ -127,38 +131,80 @@ class LogReader {
       throw new TraceError(`${at}: this header differs from the one at ${this.header.at}`);
   }
 
-  /** A line without a node belongs to the node that is named like the file. Throws TypeError. */
-  #eventOf(
-    record: LogRecord,
-    meaning: EventMeaning,
-    file: string,
-    nodes: Map<string, NodeLog>,
-  ): Pending {
-    const { key, fields, prefix } = meaning;
-    const mapping = this.#mapping;
-    const own = fieldOf(fields, mapping.node ?? 'node');
-    const node = mapping.node === undefined ? (own ?? /([^\\/.]*)[^\\/]*$/.exec(file)?.[1]) : own;
+  /** Throws TypeError. */
+  #addEvent(record: LogRecord, meaning: EventMeaning, log: LogFile): void {
+    const { key, field, lead, otherFields } = meaning;
+    const { line } = record;
+    const at = `${log.name}:${line}`;
+    const host = hostOf(record);
+    const fields = host === undefined ? meaning.fields : { host, ...meaning.fields };
     const { index, names } = this.#templateOf(meaning.template);
+    const values = this.#valuesOf(names, fields);
+    const other = otherFields && this.#valuesOf(names, { ...fields, ...otherFields });
+    const differing = other && names.find((name) => other[name] !== values[name]);
+    if (differing !== undefined)
+      this.#ambiguous.values ??= `${differing} at ${at} is ${textOf(other?.[differing])} and not ${textOf(values[differing])}`;
+    const [first, second] = timesOf(
+      { ...record, fields: record.outer ? record.fields : fields },
+      { prefix: meaning.prefix, isStructured: field !== undefined },
+      this.#mapping.time,
+    );
+    if (second !== undefined) this.#ambiguous.time ??= `the time of ${at} is in ${second.source}`;
+    this.#used.add(key);
+    this.#sources.add(
+      'event',
+      field === undefined ? 'the text after the prefix' : `the field ${field}`,
+      log.name,
+    );
+    this.#sources.add('time', first?.source ?? 'none', log.name);
+    this.#sources.addValues(values);
+    const node = this.#nodeOf(key, fields, log);
+    log.needsNode ||= node === undefined && names.includes('node');
+    const event: StoredEvent = {
+      file: this.#files.length - 1,
+      template: index,
+      line,
+      values,
+      time: first?.time.text,
+      node,
+      host,
+      text: field === undefined ? record.text.slice(0, shownMax) : undefined,
+      lead:
+        lead === undefined
+          ? undefined
+          : this.#leads.add(`${first && formOf(first.time)} ${key}`, lead, at),
+      otherValues: differing === undefined ? undefined : other,
+      otherTime: second?.time.text,
+    };
+    log.add(event, this.#clocks.add(first?.time, at, log.last));
+  }
+
+  #nodeOf(key: string, fields: Fields, log: LogFile): string | undefined {
+    const { node: name = 'node' } = this.#mapping;
+    const node = fieldOf(fields, name) ?? undefined;
+    if (node === undefined) return undefined;
+    const isInMessage = key.includes(`{${name}}`);
+    log.hasNodeInMessage ||= isInMessage;
+    this.#sources.add(
+      'node',
+      isInMessage ? `{${name}} in the message` : `the field ${name}`,
+      log.name,
+    );
+    return textOf(node);
+  }
+
+  /** Leaves the node out if the line has none, and the mapping names no field for it. Throws TypeError. */
+  #valuesOf(names: readonly string[], fields: Fields): Fields {
+    const { node } = this.#mapping;
     const values = names.map((name) => {
-      const value = name === 'node' ? node : fieldOf(fields, name);
+      if (name === 'node' && node === undefined) return [name, fields.node ?? undefined];
+      const field = name === 'node' ? (node as string) : name;
+      const value = fieldOf(fields, field);
       if (value !== undefined) return [name, value];
       const known = Object.keys(fields).join(', ') || 'no fields';
-      throw new TypeError(`the mapping needs the field ${name}; this line has ${known}`);
+      throw new TypeError(`the mapping needs the field ${field}; this line has ${known}`);
     });
-    const time = timeOf(
-      { ...record, fields: record.outer ? record.fields : fields },
-      prefix,
-      mapping.time,
-    );
-    this.#used.add(key);
-    const name = JSON.stringify(textOf(node ?? null));
-    const log = nodes.get(name) ?? new NodeLog(file, this.#scratch);
-    nodes.set(name, log);
-    return {
-      log,
-      time,
-      event: [record.line, index, Object.fromEntries(values), time?.text ?? null],
-    };
+    return Object.fromEntries(values);
   }
 
   #templateOf(line: Fields): Template {
@@ -171,41 +217,57 @@ class LogReader {
     return this.#templates.get(text) as Template;
   }
 
-  /** `pending` has the last events of the file, which have the same time. */
-  #enqueue(pending: Pending[], next: Pending): void {
-    const [before = 0n, now = 0n] = [(pending.at(-1) ?? next).time?.nanos, next.time?.nanos];
-    if (now < before) this.#ascending.delete(next.log.file);
-    if (now !== before || pending.length >= pendingMax) flush(pending);
-    pending.push(next);
-  }
-
   /** Throws TraceError, with the first ten errors and their lines. */
   read(loaded: LoadedSpec, header: TraceHeader): ReadTrace {
-    const { events, skew = 0 } = this.#mapping;
+    const [mapping, clocks] = [this.#mapping, this.#clocks];
+    const { events, skew = 0 } = mapping;
     this.#errors.throwAny();
-    if (this.#nodes.length === 0 && events.size === 0) throw this.#needsMapping(loaded);
+    const files = this.#files.filter(({ length }) => length > 0);
+    if (files.length === 0 && events.size === 0) throw this.#needsMapping(loaded);
     const skewNanos = BigInt(Math.ceil(skew * 1e6));
-    const { remarks, isFileOrder, decoded } = mergeByTime(this.#nodes, skewNanos, this.#scratch);
-    const order = { isFileOrder, ascending: this.#ascending, skewNanos };
-    const strings = new Set(
-      loaded.specification.vocabulary.names.map((name) => ('text' in name ? name.text : name.name)),
+    const strings = stringsOf(loaded);
+    const names = nodeNames(this.#files, (name) => strings.has(name) || mapping.values.has(name));
+    const ascending = new Set(
+      files.filter((file) => file.backwardSteps === 0).map(({ name }) => name),
     );
-    const trace = storedTrace(loaded, { header, at: 'the header' }, (spec, start) => ({
-      file: this.#files.join(', '),
-      header,
-      ...start,
-      ...decoded(this.#decoder(spec, header, strings)),
-      doubt: (failed) => this.#skipped.doubt(order, failed),
+    const interpreted = (how: Interpretation) => {
+      const writers = writersOf(how, this.#scratch);
+      const { remarks, decoded } = mergeByTime(writers, skewNanos, this.#scratch);
+      const order = { isFileOrder: writers.length <= 1, ascending, skewNanos, clocks };
+      const trace = storedTrace(loaded, { header, at: 'the header' }, (spec, start) => ({
+        file: this.#files.map(({ name }) => name).join(', '),
+        header,
+        ...start,
+        ...decoded(this.#decoder(spec, header, strings, names)),
+        doubt: (failed) => this.#skipped.doubt(order, failed),
+      }));
+      return { trace, remarks, writers: writers.length };
+    };
+    const evidence = {
+      files,
+      mapping,
+      clocks,
+      names,
+      leads: this.#leads,
+      ambiguous: this.#ambiguous,
+    };
+    const chosen = likeliestInterpretation(evidence);
+    const { trace, remarks, writers } = interpreted(chosen);
+    const rivals = guessesOf(evidence, chosen).map(({ change, ...guess }) => ({
+      ...guess,
+      trace: (): Trace | undefined =>
+        new LineErrors().attempt('', () => interpreted({ ...chosen, ...change }).trace),
     }));
     const unused = [...events].filter(([key, rules]) => rules.length > 0 && !this.#used.has(key));
-    const silent = this.#files.filter((file) => !this.#nodes.some((node) => node.file === file));
+    const silent = this.#files.filter(({ length }) => length === 0);
     return {
-      trace,
+      trace: { ...trace, rivals },
       skipped: this.#skipped.count,
+      reading: this.#sources.lines(evidence, chosen, strings, writers),
       remarks: [
         ...this.#skipped.remarks(),
         ...unused.map(([key]) => `no line matches the event ${JSON.stringify(key)}`),
-        ...silent.map((file) => `${file} has no event`),
+        ...silent.map(({ name }) => `${name} has no event`),
         ...remarks,
       ],
     };
@@ -215,35 +277,45 @@ class LogReader {
     spec: Spec,
     header: TraceHeader,
     strings: Strings,
-  ): (file: string, event: StoredEvent) => TraceEvent {
+    names: NodeNames,
+  ): (event: StoredEvent) => TraceEvent {
     const templates = [...this.#templates.values()];
     // Without rules, the values are whole parts of a trace's line, which have no replacements.
     const replacements = this.#mapping.events.size === 0 ? new Map() : this.#mapping.values;
-    return (file, [line, template, values, time]) => {
+    return (stored) => {
+      const { line, template, time, text: shown } = stored;
+      const log = this.#files[stored.file] as LogFile;
+      const file = log.name;
+      const needsNode =
+        stored.values.node === undefined && templates[template]?.names.includes('node');
+      const node = needsNode ? names.get(log)?.get(stored.host) : undefined;
+      const values: Fields =
+        node === undefined ? stored.values : { ...stored.values, node: node.name };
       const eventOf = (reading: Fields): TraceEvent => {
         const json = filled(templates[template]?.line, (name) => {
           const text = textOf(values[name]);
           return replacements.has(text) ? replacements.get(text) : reading[name];
         });
         const event = readEvent(spec, header, json as Fields, line);
-        return { ...event, file, ...(time === null ? {} : { time }) };
+        return { ...event, file, ...(time && { time }), ...(shown && { text: shown }) };
       };
       const logged = Object.fromEntries(
         Object.entries(values).filter(([, value]) => !replacements.has(textOf(value))),
       );
-      const { values: first, odd } = likeliest(logged, strings);
+      const { values: first, caveat: odd } = likeliest(logged, strings);
       const readings = lazy(() =>
         alternatives(logged, first, strings).flatMap(
           (other) => new LineErrors().attempt('', () => eventOf(other)) ?? [],
         ),
       );
       const caveat =
-        odd &&
-        `${file}:${line}: ${odd} is not a decimal integer within 2^53, so it is read as a string; replace it through "values" in the mapping`;
+        node?.isCertain === false
+          ? `the line names no node, and ${JSON.stringify(node.name)} is a guess from its path or host; use --node-field, name the file after a node of the specification, or replace the name through "values" in the mapping`
+          : odd;
       return {
         ...readAt(`${file}:${line}`, () => eventOf(first)),
         readings,
-        ...(caveat && { caveat }),
+        ...(caveat && { caveat: `${file}:${line}: ${caveat}` }),
       };
     };
   }
@@ -261,11 +333,4 @@ class LogReader {
     ];
     return new TraceError(lines.join('\n'));
   }
-}
-
-/** Events with one timestamp are most likely spread evenly over its interval. */
-function flush(pending: Pending[]): void {
-  for (const [i, { log, event, time }] of pending.entries())
-    log.add(event, time, (i + 1) / (pending.length + 1));
-  pending.length = 0;
 }

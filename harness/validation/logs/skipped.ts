@@ -3,7 +3,7 @@
  * exception is the end of a file that a crash cut off: the lines before it can still be accepted.
  */
 import type { TraceEvent } from '../trace/trace.ts';
-import { parseTime } from './timestamps.ts';
+import type { Clocks } from './clocks.ts';
 
 /** A line that may be an event. */
 export interface Unread {
@@ -22,6 +22,7 @@ export interface Order {
   /** The files whose times never run backwards. */
   readonly ascending: ReadonlySet<string>;
   readonly skewNanos: bigint;
+  readonly clocks: Clocks;
 }
 
 const listedMax = 8;
@@ -84,7 +85,7 @@ export class Skipped {
 
 function precedes(event: TraceEvent, { file, line, notBefore }: Unread, order: Order): boolean {
   if (order.isFileOrder && event.file === file) return event.line < line;
-  const time = parseTime(event.time);
+  const time = order.clocks.timeOf(event.time);
   if (time === undefined || notBefore === undefined || !order.ascending.has(file)) return false;
   return time.nanos + time.resolution + order.skewNanos <= notBefore;
 }

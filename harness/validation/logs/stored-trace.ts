@@ -7,6 +7,8 @@ import { LineErrors, readStart, type Trace } from '../trace/trace.ts';
 
 export interface ReadTrace {
   readonly trace: Trace;
+  /** How logs were read, with one line for each topic. */
+  readonly reading?: readonly string[];
   readonly remarks: readonly string[];
   /** The number of records that are neither events nor headers. */
   readonly skipped: number;

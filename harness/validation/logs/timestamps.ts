@@ -1,14 +1,12 @@
-/** Reads the timestamps of logs, exactly, as nanoseconds. */
+/** Chooses the timestamp of a record, and reads it exactly, as nanoseconds. */
 import { isLongInteger } from '../../json.ts';
+import { dateIn, type Timestamp } from './dates.ts';
 import { type Fields, fieldOf, type LogRecord } from './log-records.ts';
 
-export interface Timestamp {
-  readonly nanos: bigint;
-  /** The value of the last digit, in nanoseconds. The true time is below `nanos + resolution`. */
-  readonly resolution: bigint;
-  /** `local`: a date without a time zone, read as UTC. `count`: a number that is no Unix time, read as milliseconds. */
-  readonly kind: 'absolute' | 'local' | 'count';
-  readonly text: string;
+interface Sourced {
+  readonly time: Timestamp;
+  /** `the field ts`. */
+  readonly source: string;
 }
 
 export const timeFields: readonly string[] = [
@@ -21,61 +19,82 @@ export const timeFields: readonly string[] = [
   '__REALTIME_TIMESTAMP',
 ];
 
-const dateTime =
-  /(\d{4})[-/](\d\d)[-/](\d\d)[Tt ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9})\d*)? ?([Zz]|UTC|[+-]\d\d(?::?\d\d)?)?/;
-const million = 1_000_000n;
-
 /**
- * The record's time: from its field, from the text before its message, or else from the collector that wrapped it.
- * Throws TypeError if the field is no time.
+ * The record's time, and perhaps a second one that could be it. A date beats a small number, and the logger's time beats a
+ * collector's. The logger's is in a field if the message is (`isStructured`), and otherwise before the message.
+ * Throws TypeError if the only candidate is a field that is no time.
  */
-export function timeOf(
+export function timesOf(
   { fields, outer = {} }: LogRecord,
-  prefix: string,
+  { prefix, isStructured }: { readonly prefix: string; readonly isStructured: boolean },
   field?: string,
-): Timestamp | undefined {
-  if (field !== undefined) return timeIn(fields, field) ?? timeIn(outer, field);
-  const column = /^\d[\d.e+]{9,}(?=\t)/.exec(prefix)?.[0];
-  return timeIn(fields) ?? parseTime(column) ?? dateIn(prefix) ?? timeIn(outer);
+): readonly Sourced[] {
+  const names = field === undefined ? timeFields : [field];
+  const [own, wrapped] = [
+    timesIn(fields, names, 'the field'),
+    timesIn(outer, names, "the envelope's"),
+  ];
+  const found =
+    field === undefined
+      ? ranked(own, wrapped, prefix, isStructured)
+      : fieldOf(fields, field) === undefined
+        ? wrapped
+        : own;
+  if (field === undefined && found[0]?.time.kind === 'count')
+    return [
+      found[0],
+      ...timesIn(fields, Object.keys(fields), 'the field').filter(isDate),
+      ...found.slice(1),
+    ];
+  for (const name of found.length > 0 ? [] : names) {
+    const value = fieldOf(fields, name) ?? fieldOf(outer, name);
+    if (value !== undefined && parseTime(value) === undefined)
+      throw new TypeError(
+        `${name} is ${JSON.stringify(value)}, which is neither a number nor a time such as 2030-01-31T12:00:00.250Z`,
+      );
+  }
+  return found;
 }
 
-function timeIn(fields: Fields, field?: string): Timestamp | undefined {
-  const name = field ?? timeFields.find((each) => Object.hasOwn(fields, each));
-  const value = name === undefined ? undefined : fieldOf(fields, name);
-  if (value === undefined) return undefined;
-  const time = parseTime(value);
-  if (time !== undefined) return time;
-  throw new TypeError(
-    `${name} is ${JSON.stringify(value)}, which is neither a number nor a time such as 2030-01-31T12:00:00.250Z`,
-  );
+function ranked(
+  own: readonly Sourced[],
+  wrapped: readonly Sourced[],
+  prefix: string,
+  isStructured: boolean,
+): readonly Sourced[] {
+  const column = /^\[?(\d[\d.e+]{9,})[\]\s]/.exec(prefix)?.[1];
+  const time = prefix === '' ? undefined : (dateIn(prefix) ?? parseTime(column));
+  const leading = time === undefined ? [] : [{ time, source: 'the text before the message' }];
+  const dates = own.filter(isDate);
+  const logged = dates.length > 0 && (isStructured || time === undefined) ? dates : leading;
+  const kind = logged[0]?.time.kind;
+  if (kind === 'absolute' || kind === 'local') return logged;
+  if (wrapped.length > 0 || logged.length > 0) return [...wrapped.slice(0, 1), ...logged];
+  // A date in an unknown form is still the line's time, and a small number is not.
+  return /\d:\d\d\b/.test(prefix) ? [] : own;
 }
 
+function isDate({ time }: Sourced): boolean {
+  return time.kind !== 'count';
+}
+
+function timesIn(fields: Fields, names: readonly string[], place: string): readonly Sourced[] {
+  const found: Sourced[] = [];
+  for (const name of names) {
+    const time = parseTime(fieldOf(fields, name));
+    if (time !== undefined) found.push({ time, source: `${place} ${name}` });
+  }
+  return found;
+}
+
+/** Also reads the `text` of every timestamp. */
 export function parseTime(value: unknown): Timestamp | undefined {
   if (typeof value === 'number') return fromNumber(value);
   if (typeof value !== 'string') return undefined;
-  if (!/^\d{1,20}(\.\d+)?(e\+?\d\d?)?$/.test(value)) return dateIn(value);
+  if (!/^-?\d{1,21}(\.\d+)?(e[-+]?\d{1,3})?$/.test(value)) return dateIn(value);
   const time = fromNumber(Number(value));
   const isNanos = time?.kind === 'absolute' && isLongInteger(value);
   return isNanos ? { ...time, nanos: BigInt(value), resolution: 1n, text: value } : time;
-}
-
-function dateIn(text: string): Timestamp | undefined {
-  const found = dateTime.exec(text);
-  if (found === null) return undefined;
-  const [whole, year, month, day, hour, minute, second, fraction = '', zone] = found;
-  const millis = Date.parse(`${year}-${month}-${day}T${hour}:${minute}:${second}${offsetOf(zone)}`);
-  if (Number.isNaN(millis)) return undefined;
-  return {
-    nanos: BigInt(millis) * million + BigInt(fraction.padEnd(9, '0')),
-    resolution: 10n ** BigInt(9 - fraction.length),
-    kind: zone === undefined ? 'local' : 'absolute',
-    text: whole.trim(),
-  };
-}
-
-function offsetOf(zone: string | undefined): string {
-  const [, hours, minutes = '00'] = /^([+-]\d\d):?(\d\d)?$/.exec(zone ?? '') ?? [];
-  return hours === undefined ? 'Z' : `${hours}:${minutes}`;
 }
 
 /** Seconds, milliseconds, microseconds and nanoseconds. */
@@ -98,6 +117,11 @@ function fromNumber(value: number): Timestamp | undefined {
   };
 }
 
+/** A coarse timestamp may be below a finer one before it, and still be later. */
+export function runsBackwards(before: Timestamp, time: Timestamp): boolean {
+  return time.nanos + time.resolution <= before.nanos;
+}
+
 /** Notices where the time of a log runs backwards. */
 export class BackwardSteps {
   #last: Timestamp | undefined;
@@ -107,7 +131,7 @@ export class BackwardSteps {
   add(time: Timestamp | undefined, file: string, line: number): void {
     if (time === undefined) return;
     const last = this.#last ?? time;
-    if (time.nanos < last.nanos && this.#count++ === 0)
+    if (runsBackwards(last, time) && this.#count++ === 0)
       this.#first = `${file}:${line}, from ${last.text} to ${time.text}`;
     this.#last = time;
   }

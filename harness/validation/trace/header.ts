@@ -30,7 +30,7 @@ export interface TraceHeader {
   readonly hidden?: readonly string[];
   /** Actions that may occur between two lines without being logged. */
   readonly unlogged?: readonly string[];
-  /** The limit on unlogged steps between two lines. Default: 3. */
+  /** The most unlogged steps that the system takes between two lines. Absent: 3 are tried, and a need for more is `unknown`. */
   readonly unloggedMax?: number;
   /** The known part of the initial state, in the same form as in the lines. */
   readonly initial?: Readonly<Record<string, unknown>>;

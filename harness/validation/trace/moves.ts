@@ -62,6 +62,10 @@ export class Moves {
   readonly counts = { explained: 0, states: 0, widest: 0 };
   /** The event that was tried last. */
   tried: TraceEvent | undefined;
+  /** Whether the limit on unlogged steps has stopped a search that still found new states. */
+  isCutShort = false;
+  /** The first event that the specification took only with other types than the likeliest. */
+  retyped: TraceEvent | undefined;
   readonly #poll: () => void;
   #steps = 0;
 
@@ -96,6 +100,7 @@ export class Moves {
       }
       outermost = [...known.values()].slice(size);
     }
+    this.isCutShort ||= outermost.length > 0;
     return [...known.values()];
   }
 
@@ -129,8 +134,10 @@ export class Moves {
     for (const reading of event.readings?.() ?? []) {
       const other = attempt(reading);
       if (other instanceof EvaluationError) continue;
-      if (other.length > 0) return other;
       found = other;
+      if (other.length === 0) continue;
+      this.retyped ??= reading;
+      break;
     }
     if (found instanceof EvaluationError) throw found;
     return found;

@@ -6,13 +6,14 @@
 
 import { whyDisabled } from '../../conformance/mapping/allowed-steps.ts';
 import { differences } from '../../conformance/mapping/difference.ts';
+import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
 import { nextEvents } from './event-order.ts';
 import { type Mismatch, mismatches, withLogged } from './logged.ts';
 import type { Candidate, Fault } from './moves.ts';
 import { beginsLate } from './start-states.ts';
-import { take, unknownArguments } from './steps.ts';
+import { stepsOf, take, unknownArguments } from './steps.ts';
 import { type LoggedAction, placeOf, showLogged, type Trace, type TraceEvent } from './trace.ts';
 import type { RefusedAction, TraceFailure } from './validate-result.ts';
 
@@ -31,7 +32,10 @@ export function reportRejection(
   isExhaustive = true,
 ): TraceFailure {
   const [end] = layer;
-  const refused = end === undefined ? [] : nextEvents(trace, end.cut).map(({ event }) => event);
+  const refused =
+    end === undefined
+      ? []
+      : nextEvents(trace, end.cut).map(({ event }) => evaluable(spec, trace, event, end.state));
   const [event] = refused;
   if (end === undefined || event === undefined) return reportInitialMismatch(spec, trace);
   const frontier = layer.filter((candidate) => candidate.cut.key === end.cut.key);
@@ -57,6 +61,7 @@ export function reportRejection(
     summary,
     story: paragraphs([
       `${summary}.`,
+      event.text && `The line is: ${event.text}`,
       head,
       context,
       ...reports,
@@ -69,7 +74,14 @@ export function reportRejection(
   };
 }
 
-function describeEvent({ actions }: TraceEvent): string {
+/** The first reading of the event whose types the specification can evaluate. */
+function evaluable(spec: Spec, trace: Trace, event: TraceEvent, state: State): TraceEvent {
+  const hasValue = (reading: TraceEvent): boolean =>
+    !(orError(() => stepsOf(spec, trace, reading, state)) instanceof EvaluationError);
+  return hasValue(event) ? event : (event.readings?.().find(hasValue) ?? event);
+}
+
+export function describeEvent({ actions }: TraceEvent): string {
   const names = actions?.map(showLogged).join(', then ');
   return names === undefined ? 'a step' : names === '' ? 'a stutter' : names;
 }

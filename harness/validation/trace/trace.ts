@@ -29,6 +29,8 @@ export interface TraceEvent {
   /** For an event of a service's log: its file, and its time as it was logged. */
   readonly file?: string;
   readonly time?: string;
+  /** The line, if it is plain text. */
+  readonly text?: string;
   /** In order; empty: the specification stutters; undefined: any one step, or none. */
   readonly actions: readonly LoggedAction[] | undefined;
   readonly before: readonly Logged[];
@@ -54,6 +56,20 @@ export interface Renewal {
   renew(states: readonly State[]): { spec: Spec; trace: Trace; states: readonly State[] };
 }
 
+/** Another way to read the same logs. */
+export interface Rival {
+  /** Continues `if`: `the time of a.log:1 is in the field ts`. */
+  readonly reading: string;
+  /** How the user can decide between the two. */
+  readonly hint: string;
+  /** The only verdict that it can change. */
+  readonly against?: 'ok' | 'violation';
+  /** Whether the options or the rule of one writer for each file exclude it, so that a difference is only reported. */
+  readonly isRemark?: boolean;
+  /** Undefined if the logs cannot be read in this way. */
+  trace(): Trace | undefined;
+}
+
 export interface Trace {
   readonly file: string;
   readonly header: TraceHeader;
@@ -62,6 +78,7 @@ export interface Trace {
   readonly sequences?: readonly List<TimedEvent>[];
   /** Why lines that were not read could change the verdict: a failure at `failed`, or else acceptance. */
   readonly doubt?: (failed?: TraceEvent) => string | undefined;
+  readonly rivals?: readonly Rival[];
   readonly renewal?: Renewal;
   /** The known part of the initial state. */
   readonly initial: readonly Logged[];

@@ -9,12 +9,19 @@ import type { OnProgress } from '../../conformance/result/result.ts';
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { nextEvents } from './event-order.ts';
-import { type Candidate, type Fault, Moves } from './moves.ts';
-import { describeFault, locationOf, reportFault, reportRejection } from './rejection.ts';
+import { type Candidate, type Fault, Moves, unloggedMaxDefault } from './moves.ts';
+import {
+  describeEvent,
+  describeFault,
+  locationOf,
+  reportFault,
+  reportRejection,
+} from './rejection.ts';
+import { againstRivals, doubted, type Outcome, withRemark } from './rivals.ts';
 import { searchAll } from './search.ts';
 import { beginsLate, startStates } from './start-states.ts';
-import { type Trace, type TraceEvent, withOpenStutters } from './trace.ts';
 import type { TraceFailure, ValidateResult } from './validate-result.ts';
+import { placeOf, type Trace, type TraceEvent, withOpenStutters } from './trace.ts';
 import { type Attempt, searchWitness } from './witness.ts';
 
 export interface ValidateOptions {
@@ -29,9 +36,9 @@ export interface ValidateOptions {
   readonly clock?: () => number;
 }
 
-type Outcome = Pick<ValidateResult, 'verdict'> & Partial<ValidateResult>;
-
 const frontierMaxDefault = 20_000;
+/** A rejection is confirmed with this many unlogged steps, in this many polls plus a multiple of the first search's. */
+const confirmation = { unloggedMax: 64, polls: 400, factor: 16 } as const;
 const timeIsUp = Symbol('time is up');
 
 /**
@@ -52,21 +59,32 @@ export function validate(spec: Spec, trace: Trace, options: ValidateOptions = {}
   const { clock = () => performance.now(), seconds = Infinity, reproduce } = options;
   const begun = clock();
   const total = trace.events.length;
-  const run = (read: Trace): Outcome & Moves['counts'] => {
+  const search: Search = (read, pollsMax = Infinity) => {
+    let polls = 0;
     const moves: Moves = new Moves(spec, read, options.frontierMax ?? frontierMaxDefault, () => {
       const { explained, states } = moves.counts;
       options.onProgress?.({ done: explained, total, unit: 'events', detail: `${states} states` });
-      if (clock() - begun >= seconds * 1000) throw timeIsUp;
+      if (++polls > pollsMax || clock() - begun >= seconds * 1000) throw timeIsUp;
     });
-    return { ...outcomeOf(moves), ...moves.counts };
+    const outcome = { ...outcomeOf(moves), ...moves.counts };
+    const { retyped, isCutShort } = moves;
+    const remark =
+      retyped &&
+      `${placeOf(retyped)} is the first line that fits only with other types, as ${describeEvent(retyped)}`;
+    return { outcome: remark ? withRemark(outcome, remark) : outcome, isCutShort, polls };
   };
+  const run = (read: Trace): Outcome => withinUnloggedLimit(read, search);
   const strict = run(trace);
   // Open stutters enumerate every successor, so they are tried only if the trace needs them.
   const isRejected = (strict.failure ?? strict.suspect)?.kind === 'rejected';
-  const outcome = isRejected && trace.added !== undefined ? run(withOpenStutters(trace)) : strict;
+  const likeliest = isRejected && trace.added !== undefined ? run(withOpenStutters(trace)) : strict;
+  const outcome = againstRivals(likeliest, trace.rivals ?? [], run);
   const { failure } = outcome;
   const skipsStart = beginsLate(trace) && spec.properties.length > 0;
   return {
+    explained: 0,
+    states: 0,
+    widest: 0,
     surviving: 0,
     unlogged: 0,
     actions: {},
@@ -82,8 +100,48 @@ export function validate(spec: Spec, trace: Trace, options: ValidateOptions = {}
   };
 }
 
+type Search = (
+  trace: Trace,
+  pollsMax?: number,
+) => { readonly outcome: Outcome; readonly isCutShort: boolean; readonly polls: number };
+
+/** The header's `unloggedMax` is a statement about the system. The default is only a limit of the search. */
+function withinUnloggedLimit(trace: Trace, search: Search): Outcome {
+  const { outcome, isCutShort, polls } = search(trace);
+  const mayBeAvoided = outcome.failure?.kind === 'rejected' || isOpen(trace);
+  if (outcome.verdict !== 'violation' || !isCutShort || !mayBeAvoided) return outcome;
+  const { header } = trace;
+  if (header.unloggedMax !== undefined)
+    return withRemark(
+      outcome,
+      `the verdict assumes at most ${header.unloggedMax} unlogged steps in a row, as "unloggedMax" states`,
+    );
+  const { unloggedMax, factor } = confirmation;
+  const deeper = search(
+    withHeader(trace, { ...header, unloggedMax }),
+    confirmation.polls + factor * polls,
+  );
+  const { verdict, failure } = deeper.outcome;
+  if (verdict === 'violation' && !deeper.isCutShort && failure?.kind !== 'evaluation')
+    return deeper.outcome;
+  return doubted(
+    outcome,
+    `the search is limited to ${unloggedMaxDefault} unlogged steps in a row, and more ${verdict === 'ok' ? '' : 'may '}explain the trace: set "unloggedMax" to the most that the system can take`,
+  );
+}
+
+function withHeader({ renewal, ...trace }: Trace, header: Trace['header']): Trace {
+  if (renewal === undefined) return { ...trace, header };
+  const renew: typeof renewal.renew = (states) => {
+    const fresh = renewal.renew(states);
+    return { ...fresh, trace: withHeader(fresh.trace, header) };
+  };
+  return { ...trace, header, renewal: { ...renewal, renew } };
+}
+
 function outcomeOf(moves: Moves): Outcome {
   const stuck: { suspect?: TraceFailure; remarks?: readonly string[] } = {};
+  let hasUntried = false;
   try {
     let start = startStates(moves.spec, moves.trace, moves.limit);
     if (isOpen(moves.trace)) {
@@ -92,6 +150,7 @@ function outcomeOf(moves: Moves): Outcome {
       const { furthest, avoided } = attempt;
       const total = moves.trace.events.length;
       if (furthest?.cut.size === total) return accepted(moves.trace, furthest, total + 1, avoided);
+      hasUntried = !attempt.isExhaustive || !start.isComplete;
       Object.assign(stuck, obstacleOf(moves, attempt));
       if (moves.spec !== spec) start = startStates(moves.spec, moves.trace, moves.limit);
     }
@@ -106,7 +165,17 @@ function outcomeOf(moves: Moves): Outcome {
       return { verdict: 'unknown', error: 'the time limit was reached', ...stuck };
     if (!(error instanceof EvaluationError)) throw error;
     const { trace, tried } = moves;
-    return failed(trace, evaluationFailure(error, tried), tried === undefined ? [] : [tried]);
+    const outcome = failed(
+      trace,
+      evaluationFailure(error, tried),
+      tried === undefined ? [] : [tried],
+    );
+    return hasUntried
+      ? doubted(
+          outcome,
+          'an evaluation error ended the search before all orders and first states were tried',
+        )
+      : outcome;
   }
 }
 

@@ -12,6 +12,8 @@ export interface Attempt {
   readonly furthest: Candidate | undefined;
   /** The latest fault that made the search try another way. */
   readonly avoided: Fault | undefined;
+  /** Whether every way was tried. */
+  readonly isExhaustive: boolean;
 }
 
 /** The choice of the candidate at one position. */
@@ -43,7 +45,8 @@ export function searchWitness(moves: Moves, first: readonly Candidate[]): Attemp
   let avoided: Fault | undefined;
   const live = (): Candidate[] =>
     [furthest ?? [], ...choices.map(({ from, waiting }) => [from ?? [], waiting].flat())].flat();
-  for (let top = 0, idle = 0; top >= 0 && idle <= patience * moves.limit; ) {
+  let top = 0;
+  for (let idle = 0; top >= 0 && idle <= patience * moves.limit; ) {
     if (moves.renew(live)) for (const { visited } of choices) visited.clear();
     const choice = choices[top] as Choice;
     const candidate = nextCandidate(moves, choice);
@@ -65,7 +68,7 @@ export function searchWitness(moves: Moves, first: readonly Candidate[]): Attemp
       if (top >= 2 * choicesMin) top -= choices.splice(0, choicesMin).length;
     }
   }
-  return { furthest, avoided };
+  return { furthest, avoided, isExhaustive: top < 0 && choices[0]?.from === undefined };
 }
 
 function nextCandidate(moves: Moves, choice: Choice): Candidate | undefined {

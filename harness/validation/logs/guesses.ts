@@ -1,0 +1,210 @@
+/**
+ * Chooses the likeliest interpretation of logs, and lists the others that they allow. Each differs from it in one guess.
+ * The search is repeated for each, and a verdict stands only if none changes it.
+ */
+import type { Rival } from '../trace/trace.ts';
+import { type Clocks, minute, utcPlus } from './clocks.ts';
+import { groupedBy, inSuccession, type NodeNames, rotatedLogs } from './file-names.ts';
+import type { Leads } from './leads.ts';
+import type { LogFile } from './log-file.ts';
+import type { LogMapping } from './log-mapping.ts';
+import type { Interpretation } from './writers.ts';
+
+export interface Evidence {
+  /** The files that have events. */
+  readonly files: readonly LogFile[];
+  readonly mapping: LogMapping;
+  readonly clocks: Clocks;
+  readonly leads: Leads;
+  readonly names: NodeNames;
+  /** The first line with a second reading of its values or its time, as `Rival.reading` words it. */
+  readonly ambiguous: { values?: string; time?: string };
+}
+
+interface Guess extends Omit<Rival, 'trace'> {
+  readonly change: Partial<Interpretation>;
+}
+
+/** A file whose time runs backwards more often than this is not a concatenation of logs. */
+const runsMax = 32;
+const writerHint =
+  'name the field with the writer in --node-field, or put "fileOrder": true in the mapping if one process wrote the file';
+
+export function likeliestInterpretation({ files, mapping, clocks }: Evidence): Interpretation {
+  const logs = rotatedLogs(files);
+  const hasNoDates = files.every(
+    ({ first }) => first === undefined || first.kind === 'dateless' || first.kind === 'yearless',
+  );
+  if (
+    mapping.fileOrder === true ||
+    (logs.length === 1 && hasNoDates && clocks.problem() !== undefined)
+  )
+    return { logs, writerOf: () => 'file' };
+  const isDeclared = declaresWriters(mapping, logs);
+  const split = logs.filter(
+    (parts) => isDeclared || parts.some((file) => file.isMixed && file.backwardSteps > 0),
+  );
+  const byNode = new Set(split.flat());
+  return { logs, writerOf: (file) => (byNode.has(file) ? 'node' : 'host') };
+}
+
+/** A skew within one log can only be that of its nodes. */
+function declaresWriters({ node, skew = 0 }: LogMapping, logs: Interpretation['logs']): boolean {
+  return (
+    node !== undefined ||
+    (skew > 0 && logs.length === 1 && logs.flat().some(({ isMixed }) => isMixed))
+  );
+}
+
+export function guessesOf(evidence: Evidence, chosen: Interpretation): readonly Guess[] {
+  return [
+    ...aboutLines(evidence),
+    ...aboutWriters(evidence, chosen),
+    ...aboutConcatenation(evidence, chosen),
+    ...aboutParts(evidence, chosen),
+    ...aboutZones(evidence, chosen),
+  ];
+}
+
+function* aboutLines({ leads, ambiguous }: Evidence): Generator<Guess> {
+  const doubtful = leads.doubtful();
+  for (const dropped of [
+    ...doubtful.map((lead) => [lead]),
+    ...(doubtful.length > 1 ? [doubtful] : []),
+  ])
+    yield {
+      reading: `${dropped[0]?.at} is no event, because ${JSON.stringify(dropped[0]?.text)} belongs to its message`,
+      hint: 'put a rule for the whole message first, with its action or with _',
+      change: {
+        reread: (event) => (dropped.some(({ index }) => index === event.lead) ? undefined : event),
+      },
+    };
+  if (ambiguous.values !== undefined)
+    yield {
+      reading: ambiguous.values,
+      hint: 'write a pattern that fits the line in only one way',
+      change: { reread: (event) => ({ ...event, values: event.otherValues ?? event.values }) },
+    };
+  if (ambiguous.time !== undefined)
+    yield {
+      reading: ambiguous.time,
+      hint: 'name the field with --time-field',
+      change: { reread: (event) => ({ ...event, time: event.otherTime ?? event.time }) },
+    };
+}
+
+/** The node of a line may be its writer, or only its subject. */
+function* aboutWriters(
+  { mapping }: Evidence,
+  { logs, writerOf }: Interpretation,
+): Generator<Guess> {
+  const mixed = logs.filter((parts) => parts.some(({ isMixed }) => isMixed)).flat();
+  const swapped = (files: readonly LogFile[], kind: 'host' | 'node'): Guess['change'] => ({
+    writerOf: (file) => (files.includes(file) ? kind : writerOf(file)),
+  });
+  const whole = mixed.filter((file) => writerOf(file) === 'host');
+  const mayBeMerged = ({ isMixed, isGrouped, hasNodeInMessage }: LogFile): boolean =>
+    isMixed && logs.length === 1 && (isGrouped || hasNodeInMessage);
+  if (whole.length > 0)
+    yield {
+      reading: `each node wrote its own lines of ${namesOf(whole)}`,
+      hint: writerHint,
+      against: 'violation',
+      isRemark: !mapping.skew && !whole.some(mayBeMerged),
+      change: swapped(whole, 'node'),
+    };
+  const split = mixed.filter(
+    (file) => writerOf(file) === 'node' && !(file.isGrouped && file.backwardSteps > 0),
+  );
+  if (split.length > 0)
+    yield {
+      reading: `the lines of ${namesOf(split)} happened in the order of the file`,
+      hint: writerHint,
+      isRemark: declaresWriters(mapping, logs),
+      change: swapped(split, 'host'),
+    };
+}
+
+/** Where no line has a node, time that runs backwards is the only sign of `cat`. */
+function* aboutConcatenation({ files }: Evidence, { writerOf }: Interpretation): Generator<Guess> {
+  const [file] = files;
+  if (file === undefined || files.length > 1 || writerOf(file) === 'file' || file.hosts.size > 1)
+    return;
+  const { needsNode, isMixed, nodes, backwardSteps } = file;
+  if (
+    !needsNode &&
+    !isMixed &&
+    nodes.has(undefined) &&
+    backwardSteps > 0 &&
+    backwardSteps <= runsMax
+  )
+    yield {
+      reading: `another node's log begins wherever the time of ${file.name} runs backwards`,
+      hint: writerHint,
+      change: { writerOf: () => 'run' },
+    };
+}
+
+/** Files of one node whose names show no rotation may be successive parts, or streams such as stdout and stderr. */
+function* aboutParts({ names }: Evidence, { logs }: Interpretation): Generator<Guess> {
+  const groups = groupedBy(logs, (parts) => {
+    const nodes = parts.flatMap((file) =>
+      [...file.nodes].flatMap(
+        (node) => node ?? [...(names.get(file)?.values() ?? [])].map(({ name }) => name),
+      ),
+    );
+    return new Set(nodes).size === 1 ? nodes[0] : parts;
+  });
+  const joined = groups.flatMap((group) => {
+    const parts = group.length > 1 ? inSuccession(group.flat()) : undefined;
+    return parts === undefined ? group : [parts];
+  });
+  const example = joined.find((parts) => !logs.includes(parts));
+  if (example !== undefined)
+    yield {
+      reading: `${namesOf(example)} are successive parts of one node's log`,
+      hint: 'join them in their true order',
+      against: 'ok',
+      change: { logs: joined },
+    };
+}
+
+/** Logs of one run cover the same time. If they do so only when moved by half hours, their zones may differ. */
+function* aboutZones({ mapping, clocks }: Evidence, { logs }: Interpretation): Generator<Guess> {
+  if (mapping.skew !== undefined) return;
+  const hint = 'add the offsets to the times, or confirm with --skew that the clocks agree';
+  for (const offset of clocks.otherOffsets())
+    yield {
+      reading: `the times without a zone are in ${utcPlus(offset)}, like others`,
+      hint,
+      change: { offsetOf: () => offset },
+    };
+  const spans = logs.flatMap((parts) => {
+    const [first, last] = [parts[0]?.first, parts.at(-1)?.last];
+    if (first === undefined || last === undefined || first.kind === 'count') return [];
+    const isZoned = first.kind === 'absolute' || first.zone !== undefined;
+    return [
+      { parts, isZoned, from: Number(first.nanos / minute), to: Number(last.nanos / minute) },
+    ];
+  });
+  const base = spans.find(({ isZoned }) => isZoned) ?? spans[0];
+  const offsets = new Map<LogFile, number>();
+  for (const { parts, isZoned, from, to } of spans) {
+    if (base === undefined || isZoned) continue;
+    const meets = (offset: number): boolean =>
+      from - offset <= base.to + 1 && to - offset >= base.from - 1;
+    const offset = 30 * Math.round((from - base.from) / 30);
+    if (!meets(0) && meets(offset) && Math.abs(offset) < 24 * 60)
+      for (const file of parts) offsets.set(file, offset);
+  }
+  for (const [{ name }, offset] of [...offsets].slice(0, 1))
+    yield {
+      reading: `the time zone of ${name} is ${Math.abs(offset) / 60} h from that of ${base?.parts[0]?.name}`,
+      hint,
+      change: { offsetOf: (file) => offsets.get(file) ?? 0 },
+    };
+}
+
+function namesOf(files: readonly LogFile[]): string {
+  return files.map(({ name }) => name).join(', ');
+}

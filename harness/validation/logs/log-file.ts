@@ -1,0 +1,97 @@
+/** The events of one file in its own order, and the evidence on who wrote them. */
+import type { Timestamp } from './dates.ts';
+import type { Fields } from './log-records.ts';
+import { type Scratch, Spool } from './spool.ts';
+import { runsBackwards } from './timestamps.ts';
+
+/** An event as it is stored, before any guess is made. */
+export interface StoredEvent {
+  /** The indexes of its file and its template. */
+  readonly file: number;
+  readonly template: number;
+  readonly line: number;
+  /** The values for the placeholders. `node` is absent if the line names none. */
+  readonly values: Fields;
+  readonly time: string | undefined;
+  readonly node: string | undefined;
+  readonly host: string | undefined;
+  /** Of plain text: the line, and the index of the words before its message (leads.ts). */
+  readonly text: string | undefined;
+  readonly lead: number | undefined;
+  /** The second reading, if the line has one. */
+  readonly otherValues: Fields | undefined;
+  readonly otherTime: string | undefined;
+}
+
+/** Beyond this many, the nodes of a file are not told apart as evidence. */
+const namesMax = 1000;
+
+export class LogFile {
+  readonly name: string;
+  readonly nodes = new Set<string | undefined>();
+  readonly hosts = new Set<string | undefined>();
+  first: Timestamp | undefined;
+  last: Timestamp | undefined;
+  backwardSteps = 0;
+  /** Whether each node's lines are in one piece, as `cat` leaves them. */
+  isGrouped = true;
+  /** Whether the lines of one host, or those without a host, name several nodes. */
+  isMixed = false;
+  /** Whether a pattern takes the node out of a message. */
+  hasNodeInMessage = false;
+  /** Whether a rule needs the node of a line that names none. */
+  needsNode = false;
+  readonly #events: Spool<StoredEvent>;
+  readonly #lastNodes = new Map<string | undefined, string | undefined>();
+  /** The finest resolution among the times of each form. Undefined if the form has several true resolutions. */
+  readonly #finest = new Map<string, bigint | undefined>();
+
+  constructor(name: string, scratch: Scratch) {
+    this.name = name;
+    this.#events = new Spool(scratch);
+  }
+
+  get length(): number {
+    return this.#events.length;
+  }
+
+  add(event: StoredEvent, time: Timestamp | undefined): void {
+    const { node, host } = event;
+    if (this.#lastNodes.has(host) && this.#lastNodes.get(host) !== node) {
+      this.isMixed = true;
+      this.isGrouped &&= !this.nodes.has(node);
+    }
+    this.#lastNodes.set(host, node);
+    if (this.nodes.size < namesMax) this.nodes.add(node);
+    this.hosts.add(host);
+    this.#events.push(event);
+    if (time === undefined) return;
+    const { last = time } = this;
+    const form = formOf(time);
+    const finest = this.#finest.has(form) ? this.#finest.get(form) : time.resolution;
+    if (finest !== undefined && time.resolution <= finest) this.#finest.set(form, time.resolution);
+    if (runsBackwards(last, time)) this.backwardSteps++;
+    else if (time.nanos < last.nanos) this.#finest.set(form, undefined);
+    this.first ??= time;
+    this.last = time;
+  }
+
+  events(): Iterable<StoredEvent> {
+    return this.#events.list((rows) => rows);
+  }
+
+  /**
+   * Numbers and RFC 3339 dates may drop trailing zeros, so the finest of them tells the resolution of all. Other dates have
+   * a fixed width, and a file may mix several: etcd's Raft library logs whole seconds between lines with microseconds.
+   */
+  resolutionOf(time: Timestamp): bigint {
+    return (
+      (time.text.includes(' ') ? undefined : this.#finest.get(formOf(time))) ?? time.resolution
+    );
+  }
+}
+
+/** Equal for the times that one logger writes. */
+export function formOf({ kind, text }: Timestamp): string {
+  return kind + text.replace(/[\w., ]+/g, '');
+}

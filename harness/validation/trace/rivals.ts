@@ -1,0 +1,34 @@
+/** No verdict rests on a guess: it is `unknown` if another reading of the input would change it. */
+import type { ValidateResult } from './validate-result.ts';
+import type { Rival, Trace } from './trace.ts';
+
+export type Outcome = Pick<ValidateResult, 'verdict'> & Partial<ValidateResult>;
+
+/** Repeats the search for each rival, until one disagrees. */
+export function againstRivals(
+  outcome: Outcome,
+  rivals: readonly Rival[],
+  run: (trace: Trace) => Outcome,
+): Outcome {
+  const { verdict } = outcome;
+  if (verdict !== 'ok' && verdict !== 'violation') return outcome;
+  let result = outcome;
+  for (const { reading, hint, against = verdict, isRemark, trace } of rivals) {
+    const other = against === verdict ? trace() : undefined;
+    const found = other && run(other);
+    if (found === undefined || found.verdict === verdict) continue;
+    const text = `the verdict is ${verdict} as read, but ${found.verdict} if ${reading}: ${hint}`;
+    if (isRemark !== true)
+      return doubted({ ...(found.failure && { failure: found.failure }), ...result }, text);
+    result = withRemark(result, text);
+  }
+  return result;
+}
+
+export function doubted({ failure, ...rest }: Outcome, error: string): Outcome {
+  return { ...rest, verdict: 'unknown', error, ...(failure && { suspect: failure }) };
+}
+
+export function withRemark(outcome: Outcome, remark: string): Outcome {
+  return { ...outcome, remarks: [...(outcome.remarks ?? []), remark] };
+}

@@ -1,6 +1,6 @@
 /** A folder with a specification, for the tests of `validate`. */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { ValidateResult } from '../../harness/validation/trace/validate-result.ts';
 import { OwnFolder } from './own-folder.ts';
 
@@ -20,6 +20,18 @@ export class ValidateFolder extends OwnFolder {
   lines(file: string, ...lines: readonly (string | object)[]): void {
     const texts = lines.map((line) => (typeof line === 'string' ? line : JSON.stringify(line)));
     writeFileSync(join(this.path, file), `${texts.join('\n')}\n`);
+  }
+
+  /** Writes the files, and validates them. */
+  validateLogs(
+    files: Readonly<Record<string, readonly (string | object)[]>>,
+    ...words: string[]
+  ): Promise<ValidateResult> {
+    for (const [file, lines] of Object.entries(files)) {
+      mkdirSync(dirname(join(this.path, file)), { recursive: true });
+      this.lines(file, ...lines);
+    }
+    return this.validate(...Object.keys(files), ...words);
   }
 
   async validate(...words: string[]): Promise<ValidateResult & { readonly exitCode: number }> {

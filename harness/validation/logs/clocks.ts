@@ -1,6 +1,6 @@
 /** Puts the times of all logs on one axis, and says what that assumes, or why it cannot be done. */
 import type { Timestamp } from './dates.ts';
-import { parseTime } from './timestamps.ts';
+import { parseTime, smaller } from './timestamps.ts';
 
 export const minute = 60_000_000_000n;
 const day = 1440n * minute;
@@ -42,7 +42,7 @@ export class Clocks {
     const [low, high] = this.#range ?? [nanos, nanos];
     const isNextPeriod = (before?.nanos ?? nanos) - nanos > period / 24n;
     const top = isNextPeriod ? nanos + period : nanos;
-    this.#range = [nanos < low ? nanos : low, top > high ? top : high];
+    this.#range = [smaller(nanos, low), top > high ? top : high];
     this.#wraps ||= time !== logged || isNextPeriod;
     return time;
   }

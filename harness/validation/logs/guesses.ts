@@ -42,7 +42,9 @@ export function likeliestInterpretation({ files, mapping, clocks }: Evidence): I
     return { logs, writerOf: () => 'file' };
   const isDeclared = declaresWriters(mapping, logs);
   const split = logs.filter(
-    (parts) => isDeclared || parts.some((file) => file.isMixed && file.backwardSteps > 0),
+    (parts) =>
+      isDeclared ||
+      parts.some((file) => file.isMixed && file.hosts.size === 1 && file.backwardSteps > 0),
   );
   const byNode = new Set(split.flat());
   return { logs, writerOf: (file) => (byNode.has(file) ? 'node' : 'host') };
@@ -82,13 +84,13 @@ function* aboutLines({ leads, ambiguous }: Evidence): Generator<Guess> {
   if (ambiguous.values !== undefined)
     yield {
       reading: ambiguous.values,
-      hint: 'write a pattern that fits the line in only one way',
+      hint: 'use a pattern that fits in only one way, or a key that the line does not repeat',
       change: { reread: (event) => ({ ...event, values: event.otherValues ?? event.values }) },
     };
   if (ambiguous.time !== undefined)
     yield {
       reading: ambiguous.time,
-      hint: 'name the field with --time-field',
+      hint: 'name the right one with --time-field, or remove the other',
       change: { reread: (event) => ({ ...event, time: event.otherTime ?? event.time }) },
     };
 }

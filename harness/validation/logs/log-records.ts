@@ -194,6 +194,28 @@ export function fieldOf(fields: Fields, name: string): unknown {
   return value;
 }
 
+/** The first values of those fields that the record repeats, if any. slog and zap repeat keys even in JSON. */
+export function shadowedIn(
+  { json, shadowed }: LogRecord,
+  names: readonly string[],
+): Fields | undefined {
+  if (json === undefined) return shadowed;
+  let found: Fields | undefined;
+  for (const name of names) {
+    const key = `"${name}":`;
+    const first = json.indexOf(key);
+    if (first < 0 || !json.includes(key, first + 1)) continue;
+    // Numbered keys stay apart, and the parser tells which are at the top level.
+    const numbered = objectOf(
+      json.replaceAll(key, (_, at) => `"${name}\\n${at}":`),
+      name,
+    );
+    const values = Object.entries(numbered ?? {}).filter(([each]) => each.startsWith(`${name}\n`));
+    if (values.length > 1) found = { ...found, [name]: values[0]?.[1] };
+  }
+  return found;
+}
+
 /** Equal for a value in JSON and the same value in a line of text. */
 export function textOf(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value);

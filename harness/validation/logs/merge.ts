@@ -7,7 +7,7 @@ import type { TimedEvent, Trace, TraceEvent } from '../trace/trace.ts';
 import type { Timestamp } from './dates.ts';
 import type { StoredEvent } from './log-file.ts';
 import { blockLength, lazy, type Scratch, Spool } from './spool.ts';
-import { BackwardSteps } from './timestamps.ts';
+import { BackwardSteps, smaller } from './timestamps.ts';
 
 type Decode = (event: StoredEvent) => TraceEvent;
 
@@ -117,10 +117,6 @@ function onlyOrder(
     heads.splice(place, 0, { log, index: index + 1, event: next });
   }
   return order;
-}
-
-function smaller(a: bigint, b: bigint): bigint {
-  return a < b ? a : b;
 }
 
 function suffixMinima(values: readonly bigint[]): readonly bigint[] {

@@ -235,16 +235,37 @@ function applied(
   const { outer, shadowed } = record;
   const fields =
     (outer ?? values) === undefined ? record.fields : { ...outer, ...record.fields, ...values };
-  const rule = rules.find(({ where }) =>
-    Object.entries(where).every(
-      ([name, value]) => textOf(fieldOf(fields, name) ?? null) === textOf(value),
-    ),
-  );
-  if (rule === undefined) return other(message);
   const earliest = values && earliestMatchOf(pattern, message);
   const otherFields = (earliest ?? shadowed) && { ...fields, ...shadowed, ...values, ...earliest };
+  const rule = ruleFor(rules, fields);
+  if (otherFields !== undefined && ruleFor(rules, otherFields) !== rule)
+    return { kind: 'unread', why: `fits the event ${JSON.stringify(key)} in two ways` };
+  if (
+    ruleFor(rules, fields, bare) !== rule &&
+    (rule === undefined || Object.keys(rule.where).length === 0)
+  )
+    return {
+      kind: 'unread',
+      why: `differs from a "where" of ${JSON.stringify(key)} only in case or punctuation`,
+    };
+  if (rule === undefined) return other(message);
   const lead = field !== undefined || beginsOpen(pattern) ? undefined : leadOf(prefix);
   return { kind: 'event', key, template: rule.line, fields, prefix, field, lead, otherFields };
+}
+
+function ruleFor(rules: readonly Rule[], fields: Fields, text = textOf): Rule | undefined {
+  return rules.find(({ where }) =>
+    Object.entries(where).every(
+      ([name, value]) => text(fieldOf(fields, name) ?? null) === text(value),
+    ),
+  );
+}
+
+/** Equal for `true`, `True` and `true,`. */
+function bare(value: unknown): string {
+  return textOf(value)
+    .toLowerCase()
+    .replace(/^["']|["']?[,;.)\]]?$/g, '');
 }
 
 /** Without rules, a JSON record with the fields of a trace is an event. */

@@ -12,7 +12,7 @@ import { type Evidence, guessesOf, likeliestInterpretation } from './guesses.ts'
 import { Leads } from './leads.ts';
 import { formOf, LogFile, type StoredEvent } from './log-file.ts';
 import { filled, type LogMapping } from './log-mapping.ts';
-import { type Fields, fieldOf, type LogRecord, textOf } from './log-records.ts';
+import { type Fields, fieldOf, type LogRecord, shadowedIn, textOf } from './log-records.ts';
 import { mergeByTime } from './merge.ts';
 import { type EventMeaning, type Meaning, Messages } from './messages.ts';
 import { hostOf } from './prefix.ts';
@@ -133,22 +133,19 @@ class LogReader {
 
   /** Throws TypeError. */
   #addEvent(record: LogRecord, meaning: EventMeaning, log: LogFile): void {
-    const { key, field, lead, otherFields } = meaning;
+    const { key, field, lead } = meaning;
     const { line } = record;
     const at = `${log.name}:${line}`;
     const host = hostOf(record);
     const fields = host === undefined ? meaning.fields : { host, ...meaning.fields };
     const { index, names } = this.#templateOf(meaning.template);
     const values = this.#valuesOf(names, fields);
+    const otherFields = meaning.otherFields ?? shadowedIn(record, names);
     const other = otherFields && this.#valuesOf(names, { ...fields, ...otherFields });
     const differing = other && names.find((name) => other[name] !== values[name]);
     if (differing !== undefined)
       this.#ambiguous.values ??= `${differing} at ${at} is ${textOf(other?.[differing])} and not ${textOf(values[differing])}`;
-    const [first, second] = timesOf(
-      { ...record, fields: record.outer ? record.fields : fields },
-      { prefix: meaning.prefix, isStructured: field !== undefined },
-      this.#mapping.time,
-    );
+    const [first, second] = timesOf(record, meaning, this.#mapping.time);
     if (second !== undefined) this.#ambiguous.time ??= `the time of ${at} is in ${second.source}`;
     this.#used.add(key);
     this.#sources.add(

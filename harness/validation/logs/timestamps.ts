@@ -1,7 +1,14 @@
 /** Chooses the timestamp of a record, and reads it exactly, as nanoseconds. */
 import { isLongInteger } from '../../json.ts';
 import { dateIn, type Timestamp } from './dates.ts';
-import { type Fields, fieldOf, type LogRecord } from './log-records.ts';
+import { type Fields, fieldOf, type LogRecord, shadowedIn } from './log-records.ts';
+
+/** Where the record's message is, and the fields with those that a pattern took from it. */
+interface Message {
+  readonly prefix: string;
+  readonly field: string | undefined;
+  readonly fields: Fields;
+}
 
 interface Sourced {
   readonly time: Timestamp;
@@ -21,25 +28,22 @@ export const timeFields: readonly string[] = [
 
 /**
  * The record's time, and perhaps a second one that could be it. A date beats a small number, and the logger's time beats a
- * collector's. The logger's is in a field if the message is (`isStructured`), and otherwise before the message.
+ * collector's. The logger's is in a field if the message is, and otherwise before the message.
  * Throws TypeError if the only candidate is a field that is no time.
  */
-export function timesOf(
-  { fields, outer = {} }: LogRecord,
-  { prefix, isStructured }: { readonly prefix: string; readonly isStructured: boolean },
-  field?: string,
-): readonly Sourced[] {
+export function timesOf(record: LogRecord, message: Message, field?: string): readonly Sourced[] {
+  const { outer = {} } = record;
   const names = field === undefined ? timeFields : [field];
-  const [own, wrapped] = [
-    timesIn(fields, names, 'the field'),
-    timesIn(outer, names, "the envelope's"),
-  ];
-  const found =
-    field === undefined
-      ? ranked(own, wrapped, prefix, isStructured)
-      : fieldOf(fields, field) === undefined
-        ? wrapped
-        : own;
+  // The logger's own field comes before an attribute or a placeholder of the same name.
+  const fields = {
+    ...(record.outer ? {} : message.fields),
+    ...(field === undefined || record.outer ? record.fields : {}),
+    ...shadowedIn(record, names),
+  };
+  const own = timesIn(fields, names, 'the field');
+  const wrapped = record.outer ? timesIn(outer, names, "the envelope's") : [];
+  const named = fieldOf(fields, names[0] as string) === undefined ? wrapped : own;
+  const found = field === undefined ? ranked(own, wrapped, message, record.text) : named;
   if (field === undefined && found[0]?.time.kind === 'count')
     return [
       found[0],
@@ -59,19 +63,32 @@ export function timesOf(
 function ranked(
   own: readonly Sourced[],
   wrapped: readonly Sourced[],
-  prefix: string,
-  isStructured: boolean,
+  { prefix, field }: Message,
+  text: string,
 ): readonly Sourced[] {
-  const column = /^\[?(\d[\d.e+]{9,})[\]\s]/.exec(prefix)?.[1];
-  const time = prefix === '' ? undefined : (dateIn(prefix) ?? parseTime(column));
-  const leading = time === undefined ? [] : [{ time, source: 'the text before the message' }];
+  // A pattern may cover the whole line, with its date.
+  const start = prefix === '' && field === undefined ? dateIn(text)?.text : undefined;
+  const leading = timesBefore(start !== undefined && text.indexOf(start) <= 1 ? start : prefix);
   const dates = own.filter(isDate);
-  const logged = dates.length > 0 && (isStructured || time === undefined) ? dates : leading;
+  const logged = field !== undefined || leading.length === 0 ? [...dates, ...leading] : leading;
   const kind = logged[0]?.time.kind;
   if (kind === 'absolute' || kind === 'local') return logged;
   if (wrapped.length > 0 || logged.length > 0) return [...wrapped.slice(0, 1), ...logged];
   // A date in an unknown form is still the line's time, and a small number is not.
   return /\d:\d\d\b/.test(prefix) ? [] : own;
+}
+
+/** A collector, such as `docker logs -t`, puts its date before the logger's. It is preferred only for its time zone. */
+function timesBefore(prefix: string): readonly Sourced[] {
+  if (prefix === '') return [];
+  const time = dateIn(prefix) ?? parseTime(/^\[?(\d[\d.e+]{9,})[\]\s]/.exec(prefix)?.[1]);
+  if (time === undefined) return [];
+  const rest = prefix.slice(prefix.indexOf(time.text) + time.text.length).trimStart();
+  const later = /\d:\d\d:/.test(rest) ? dateIn(rest) : undefined;
+  const first = { time, source: 'the text before the message' };
+  if (later === undefined) return [first];
+  const second = { time: later, source: 'the second date before the message' };
+  return later.kind === 'absolute' && rest.startsWith(later.text) ? [second] : [first, second];
 }
 
 function isDate({ time }: Sourced): boolean {
@@ -115,6 +132,10 @@ function fromNumber(value: number): Timestamp | undefined {
     kind: epochUnit === undefined ? 'count' : 'absolute',
     text: String(value),
   };
+}
+
+export function smaller(a: bigint, b: bigint): bigint {
+  return a < b ? a : b;
 }
 
 /** A coarse timestamp may be below a finer one before it, and still be later. */

@@ -1,6 +1,7 @@
 /** No verdict rests on a guess: it is `unknown` if another reading of the input would change it. */
-import type { ValidateResult } from './validate-result.ts';
+
 import type { Rival, Trace } from './trace.ts';
+import type { ValidateResult } from './validate-result.ts';
 
 export type Outcome = Pick<ValidateResult, 'verdict'> & Partial<ValidateResult>;
 
@@ -13,8 +14,8 @@ export function againstRivals(
   const { verdict } = outcome;
   if (verdict !== 'ok' && verdict !== 'violation') return outcome;
   let result = outcome;
-  for (const { reading, hint, against = verdict, isRemark, trace } of rivals) {
-    const other = against === verdict ? trace() : undefined;
+  for (const { reading, hint, against, isRemark, trace } of rivals) {
+    const other = against === undefined || against === verdict ? trace() : undefined;
     const found = other && run(other);
     if (found === undefined || found.verdict === verdict) continue;
     const text = `the verdict is ${verdict} as read, but ${found.verdict} if ${reading}: ${hint}`;

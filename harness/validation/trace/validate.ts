@@ -20,8 +20,8 @@ import {
 import { againstRivals, doubted, type Outcome, withRemark } from './rivals.ts';
 import { searchAll } from './search.ts';
 import { beginsLate, startStates } from './start-states.ts';
-import type { TraceFailure, ValidateResult } from './validate-result.ts';
 import { placeOf, type Trace, type TraceEvent, withOpenStutters } from './trace.ts';
+import type { TraceFailure, ValidateResult } from './validate-result.ts';
 import { type Attempt, searchWitness } from './witness.ts';
 
 export interface ValidateOptions {

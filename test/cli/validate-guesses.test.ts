@@ -1,0 +1,205 @@
+/** `validate` says how it read logs, and gives no verdict that another reading would change. */
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { election, electionConfig, ValidateFolder } from './validate-folder.ts';
+
+let own: ValidateFolder;
+beforeEach(() => {
+  own = new ValidateFolder();
+  own.specify(election, electionConfig);
+});
+afterEach(() => own.remove());
+
+const events = (...rules: string[]): string[] => rules.flatMap((rule) => ['--event', rule]);
+const rules = events(
+  'won=Elect(node, _)',
+  'quit=Resign(node)',
+  '{node} has won=Elect(node, _)',
+  '{node} has quit=Resign(node)',
+);
+const check = (files: Record<string, (string | object)[]>, ...words: string[]) =>
+  own.validateLogs(files, ...rules, ...words);
+const at = (second: number, text: string): string => `2031-05-06 07:08:0${second} INFO ${text}`;
+const unknown = (cause: string) => ({ verdict: 'unknown', error: expect.stringContaining(cause) });
+
+test('the report names the sources, and the text that became numbers', async () => {
+  own.lines('a.log', 'ts=2031-05-06T07:08:01Z event=won term=1');
+  const { stdout } = await own.run(
+    'validate',
+    'Sample.tla',
+    'a.log',
+    ...events('won=Elect(node, term)'),
+  );
+  expect(stdout).toMatch(
+    /event: the field event\n.*time: the field ts\n.*node: a for a.log\n.*one writer.*\n.*numbers: term\n/,
+  );
+});
+
+describe('the order of a writer', () => {
+  const granted = [at(1, 'won node=a'), at(2, 'won node=b'), at(2, 'quit node=a')];
+
+  test('holds when its lines name several nodes, unless they are declared as writers', async () => {
+    expect(await check({ log: granted })).toMatchObject({
+      failure: { line: 2 },
+      remarks: expect.arrayContaining([expect.stringContaining('but ok if each node')]),
+    });
+    expect(await check({ log: granted }, '--node-field', 'node')).toMatchObject({
+      verdict: 'ok',
+      remarks: expect.arrayContaining([expect.stringContaining('but violation if')]),
+    });
+  });
+
+  test.each([
+    ['time that runs backwards', [at(1, 'won node=a'), at(3, 'won node=b'), at(2, 'quit node=a')]],
+    ['nodes in its messages', [at(1, 'a has won'), at(2, 'b has won'), at(2, 'a has quit')]],
+  ])('is in doubt in a file with %s, until the user decides', async (_, log) => {
+    expect(await check({ log })).toMatchObject(unknown('fileOrder'));
+    expect((await check({ log }, '--node-field', 'node')).verdict).toBe('ok');
+    own.write('map.json', { fileOrder: true });
+    expect((await check({ log }, '--map', 'map.json')).verdict).toBe('violation');
+  });
+
+  test('is in doubt in concatenated logs without a node', async () => {
+    const log = [at(1, 'up id=a'), at(5, 'down id=a'), at(3, 'up id=b')];
+    expect(await check({ log }, ...events('up=Elect(id, _)', 'down=Resign(id)'))).toMatchObject(
+      unknown("another node's log"),
+    );
+  });
+
+  test.each([
+    ['a.log.1', 'a.log', 'violation'],
+    ['a.log.10', 'a.log.9', 'violation'],
+    ['a.log-20310506', 'a.log', 'violation'],
+    ['a/pg-2031-05-06_070801.log', 'a/pg-2031-05-06_070802.log', 'violation'],
+    ['a-before.log', 'a-after.log', 'unknown'],
+  ])('from %s to %s is not given up', async (older, newer, verdict) => {
+    const files = {
+      [newer]: [at(2, 'quit'), at(3, 'quit')],
+      [older]: [at(1, 'won'), at(2, 'won')],
+    };
+    expect((await check(files, '--skew', '5000')).verdict).toBe(verdict);
+    expect((await check({ [newer]: [at(2, 'quit')], [older]: [at(2, 'won')] })).verdict).not.toBe(
+      'violation',
+    );
+  });
+
+  test('is that of each host in a collected log', async () => {
+    const line = (second: number, host: string, text: string) =>
+      `May  6 07:08:0${second} ${host} vote[7]: ${text}`;
+    const log = (second: number) => [
+      line(1, 'a', 'won'),
+      line(2, 'b', 'won'),
+      line(second, 'a', 'quit'),
+    ];
+    expect((await check({ messages: log(2) })).verdict).toBe('ok');
+    expect((await check({ messages: log(3) })).verdict).toBe('violation');
+  });
+});
+
+describe('the node of a line without one', () => {
+  test.each(['run/%/server.log', '%/logs/leader.log', 'vote-%.log', 'vote.%.log'])(
+    'is found in %s',
+    async (path) => {
+      const files = (second: number) => ({
+        [path.replace('%', 'a')]: [at(1, 'won'), at(3, 'quit')],
+        [path.replace('%', 'b')]: [at(second, 'won')],
+      });
+      expect((await check(files(4))).verdict).toBe('ok');
+      expect((await check(files(2))).failure?.summary).toContain('Elect(b');
+    },
+  );
+
+  test('is no violation if the specification lacks it', async () => {
+    expect(await check({ 'server.log': [at(1, 'won')] })).toMatchObject(
+      unknown('"server" is a guess'),
+    );
+  });
+});
+
+describe('a match', () => {
+  test.each(['dropping old report:', 'dropped:'])(
+    'after "%s" is in doubt, until a rule covers it',
+    async (lead) => {
+      const log = [at(1, 'a has won'), at(2, `${lead} b has won`)];
+      const result = await check({ log });
+      expect(result).toMatchObject(unknown('log:2 is no event'));
+      expect(result.suspect?.story).toContain(log[1]);
+      expect((await own.validate('log', ...events(`${lead} {...}=_`), ...rules)).verdict).toBe(
+        'ok',
+      );
+    },
+  );
+
+  test('that is only quoted hides no violation', async () => {
+    const log = [at(1, 'a has won'), at(2, 'could not announce: a has quit'), at(3, 'b has won')];
+    expect(await check({ log })).toMatchObject(unknown('log:2 is no event'));
+    expect((await check({ log }, ...events('could not {...}=_'))).verdict).toBe('violation');
+  });
+
+  test.each([
+    ['now {...}term {t},{...}', 'now leader(term %, x) was voter(term 1, y)'],
+    ['now', 'msg=now t=% t=1'],
+    ['now', '{"msg":"now","peer":{"t":7},"t":%,"t":1}'],
+  ])('of %s in %s counts only if both values agree', async (pattern, line) => {
+    const run = (term: string) =>
+      check({ 'a.log': [line.replace('%', term)] }, ...events(`${pattern}=Elect(node, t)`));
+    expect(await run('5')).toMatchObject(unknown('t at a.log:1 is 5 and not 1'));
+    expect((await run('1')).verdict).toBe('ok');
+  });
+
+  test.each([
+    ['{"msg":"vote is over","event":"won"}', '--message-field'],
+    ['last message repeated 2 times', 'repeated lines'],
+    ['msg=counted majority=True', 'only in case'],
+  ])('may be hidden in %s', async (line, cause) => {
+    own.write('map.json', { events: { counted: { where: { majority: true }, action: 'Elect' } } });
+    expect(await check({ 'a.log': ['won', line] }, '--map', 'map.json')).toMatchObject(
+      unknown(cause),
+    );
+  });
+});
+
+describe('text that spells a number', () => {
+  const rule = events('put=Put(p, q, r, s, t, u)');
+  test.each(['', 'Labels == {"0", "1", "2"}'])('is one in many fields, beside %j', async (more) => {
+    own.specify(
+      `VARIABLE sum
+Init == sum = 0
+Put(p, q, r, s, t, u) == p < q /\\ sum' = r + s + t + u
+Next == \\E p, q, r, s, t, u \\in 0..2 : Put(p, q, r, s, t, u)
+${more}`,
+      'INIT Init NEXT Next',
+    );
+    expect((await check({ log: ['msg=put p=1 q=2 r=0 s=1 t=2 u=0'] }, ...rule)).verdict).toBe('ok');
+    const { failure } = await check({ log: ['msg=put p=2 q=2 r=0 s=1 t=2 u=0'] }, ...rule);
+    expect(failure?.story).toContain('is not enabled: p < q');
+    if (more === '') expect(failure?.summary).toContain('Put(2, 2, 0, 1, 2, 0)');
+  });
+
+  test.each(['term=1, votes=2', 'term=1 (unopposed)', "term='1'"])(
+    'is no violation in %s',
+    async (pairs) => {
+      expect(
+        await check({ 'a.log': [`won ${pairs}`] }, ...events('won=Elect(node, term)')),
+      ).toMatchObject(unknown('read as a string'));
+    },
+  );
+});
+
+test('the default limit on unlogged steps decides no verdict', async () => {
+  const run = (term: number, more = {}) =>
+    own.validateLogs({
+      run: [
+        { trace: 'lockstep', version: 1, unlogged: ['Elect', 'Resign'], ...more },
+        { action: 'Elect', args: ['a', term] },
+      ],
+    });
+  expect(await run(4)).toMatchObject(unknown('unloggedMax'));
+  expect(await run(400)).toMatchObject(unknown('unloggedMax'));
+  expect((await run(4, { unloggedMax: 6 })).verdict).toBe('ok');
+  expect(await run(4, { unloggedMax: 5 })).toMatchObject({
+    verdict: 'violation',
+    remarks: [expect.stringContaining('at most 5')],
+  });
+  own.change('Sample.tla', 't = term + 1', 't = term + 1 /\\ t < 9');
+  expect((await run(400)).verdict).toBe('violation');
+});

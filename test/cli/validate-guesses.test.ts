@@ -58,6 +58,13 @@ describe('the order of a writer', () => {
     expect((await check({ log }, '--map', 'map.json')).verdict).toBe('violation');
   });
 
+  test('is in doubt in sorted logs whose messages begin with a name', async () => {
+    const log = [at(1, 'a is up'), at(2, 'b is up'), at(2, 'a is down')];
+    const named = events('{id} is up=Elect(id, _)', '{id} is down=Resign(id)');
+    expect(await check({ log }, ...named)).toMatchObject(unknown('names its writer'));
+    expect((await check({ log }, ...named, '--node-field', 'id')).verdict).toBe('ok');
+  });
+
   test('is in doubt in concatenated logs without a node', async () => {
     const log = [at(1, 'up id=a'), at(5, 'down id=a'), at(3, 'up id=b')];
     expect(await check({ log }, ...events('up=Elect(id, _)', 'down=Resign(id)'))).toMatchObject(

@@ -80,6 +80,11 @@ test.each([
   expect(await check(times)).toMatchObject({ exitCode: 64, error: expect.stringContaining(cause) });
 });
 
+test('logs whose other lines cover the same time are in one zone', async () => {
+  const files = { 'a.log': day('07:00:01 won', '07:00:03 quit'), 'b.log': day('07:00:00 started', '09:00:02 won') };
+  expect((await own.validateLogs(files, ...rules)).verdict).toBe('ok');
+});
+
 const twice = (time: number, ts: number): string =>
   JSON.stringify({ time: 1.9e9 + time, ts: 1.9e9 + ts, msg: '%' });
 

@@ -25,8 +25,10 @@ interface Guess extends Omit<Rival, 'trace'> {
   readonly change: Partial<Interpretation>;
 }
 
-/** A file whose time runs backwards more often than this is not a concatenation of logs. */
+/** A file without nodes is taken to be joined from at most this many logs. */
 const runsMax = 32;
+/** Logs that are at most this many minutes apart may be of one run. */
+const gapMax = 10;
 const writerHint =
   'name the field with the writer in --node-field, or put "fileOrder": true in the mapping if one process wrote the file';
 
@@ -127,19 +129,21 @@ function* aboutWriters(
     };
 }
 
-/** Where no line has a node, time that runs backwards is the only sign of `cat`. */
+/** Where no line has a node, time that runs backwards is a sign of `cat`, and messages that begin with a name allow for `sort`. */
 function* aboutConcatenation({ files }: Evidence, { writerOf }: Interpretation): Generator<Guess> {
   const [file] = files;
   if (file === undefined || files.length > 1 || writerOf(file) === 'file' || file.hosts.size > 1)
     return;
-  const { needsNode, isMixed, nodes, backwardSteps } = file;
-  if (
-    !needsNode &&
-    !isMixed &&
-    nodes.has(undefined) &&
-    backwardSteps > 0 &&
-    backwardSteps <= runsMax
-  )
+  const { needsNode, isMixed, nodes, subjects, backwardSteps, first } = file;
+  if (needsNode || isMixed || !nodes.has(undefined) || first === undefined) return;
+  if (subjects.size > 1 && subjects.size <= runsMax)
+    yield {
+      reading: `the first word of a message in ${file.name} names its writer`,
+      hint: writerHint,
+      against: 'violation',
+      change: { writerOf: () => 'node', reread: (event) => ({ ...event, node: event.subject }) },
+    };
+  if (backwardSteps > 0 && backwardSteps <= runsMax)
     yield {
       reading: `another node's log begins wherever the time of ${file.name} runs backwards`,
       hint: writerHint,
@@ -185,16 +189,16 @@ function* aboutZones({ mapping, clocks }: Evidence, { logs }: Interpretation): G
     const [first, last] = [parts[0]?.first, parts.at(-1)?.last];
     if (first === undefined || last === undefined || first.kind === 'count') return [];
     const isZoned = first.kind === 'absolute' || first.zone !== undefined;
-    return [
-      { parts, isZoned, from: Number(first.nanos / minute), to: Number(last.nanos / minute) },
-    ];
+    const edges = parts.flatMap((file) => file.edges.flatMap((time) => (time?.kind === 'local' && first.kind === 'local' ? [time] : [])));
+    const minutes = [first, last, ...edges].map(({ nanos }) => Number(nanos / minute));
+    return [{ parts, isZoned, from: Math.min(...minutes), to: Math.max(...minutes) }];
   });
   const base = spans.find(({ isZoned }) => isZoned) ?? spans[0];
   const offsets = new Map<LogFile, number>();
   for (const { parts, isZoned, from, to } of spans) {
     if (base === undefined || isZoned) continue;
     const meets = (offset: number): boolean =>
-      from - offset <= base.to + 1 && to - offset >= base.from - 1;
+      from - offset <= base.to + gapMax && to - offset >= base.from - gapMax;
     const offset = 30 * Math.round((from - base.from) / 30);
     if (!meets(0) && meets(offset) && Math.abs(offset) < 24 * 60)
       for (const file of parts) offsets.set(file, offset);

@@ -14,6 +14,8 @@ export interface StoredEvent {
   readonly values: Fields;
   readonly time: string | undefined;
   readonly node: string | undefined;
+  /** The message's first word, if a pattern takes it as a value. */
+  readonly subject: string | undefined;
   readonly host: string | undefined;
   /** Of plain text: the line, and the index of the words before its message (leads.ts). */
   readonly text: string | undefined;
@@ -30,6 +32,10 @@ export class LogFile {
   readonly name: string;
   readonly nodes = new Set<string | undefined>();
   readonly hosts = new Set<string | undefined>();
+  readonly subjects = new Set<string | undefined>();
+  /** The dates in the first and the last line, whether or not those are events. */
+  edges: readonly (Timestamp | undefined)[] = [];
+  /** The times of the first and the last event. */
   first: Timestamp | undefined;
   last: Timestamp | undefined;
   backwardSteps = 0;
@@ -63,6 +69,7 @@ export class LogFile {
     }
     this.#lastNodes.set(host, node);
     if (this.nodes.size < namesMax) this.nodes.add(node);
+    if (this.subjects.size < namesMax) this.subjects.add(event.subject);
     this.hosts.add(host);
     this.#events.push(event);
     if (time === undefined) return;

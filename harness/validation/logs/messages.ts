@@ -21,6 +21,8 @@ export interface EventMeaning {
   readonly field: string | undefined;
   /** In plain text: the words before the message that the rule does not account for. */
   readonly lead?: string | undefined;
+  /** The message's first word, if the pattern takes it as a value. */
+  readonly subject?: string | undefined;
   /** The fields, if the pattern fits in a second way or a key is repeated. */
   readonly otherFields?: Fields | undefined;
 }
@@ -230,7 +232,7 @@ function applied(
   { key, rules, pattern }: Entry,
   record: LogRecord,
   { message, prefix, field }: Candidate,
-  values: Fields | undefined,
+  values: Readonly<Record<string, string>> | undefined,
 ): Meaning {
   const { outer, shadowed } = record;
   const fields =
@@ -250,7 +252,8 @@ function applied(
     };
   if (rule === undefined) return other(message);
   const lead = field !== undefined || beginsOpen(pattern) ? undefined : leadOf(prefix);
-  return { kind: 'event', key, template: rule.line, fields, prefix, field, lead, otherFields };
+  const subject = pattern.literals[0] === '' ? values?.[pattern.names[0] ?? ''] : undefined;
+  return { kind: 'event', key, subject, template: rule.line, fields, prefix, field, lead, otherFields };
 }
 
 function ruleFor(rules: readonly Rule[], fields: Fields, text = textOf): Rule | undefined {

@@ -6,6 +6,7 @@ import type { LoadedSpec } from '../../tla/engine.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { checkedHeader, TraceError, type TraceHeader } from '../trace/header.ts';
 import { LineErrors, readEvent, type Trace, type TraceEvent } from '../trace/trace.ts';
+import { dateIn } from './dates.ts';
 import { Clocks } from './clocks.ts';
 import { type NodeNames, nodeNames } from './file-names.ts';
 import { type Evidence, guessesOf, likeliestInterpretation } from './guesses.ts';
@@ -92,7 +93,9 @@ class LogReader {
     let followsEvent = false;
     let cutOff: Unread | undefined;
     let [hasFields, hasBrace] = [false, false];
+    const edges: string[] = [];
     for (const record of records) {
+      edges[Math.min(edges.length, 1)] = record.head;
       if (cutOff !== undefined) this.#skipped.unread(cutOff);
       cutOff = undefined;
       hasFields ||= record.json !== undefined;
@@ -116,6 +119,7 @@ class LogReader {
         else this.#skipped.unread(unread);
       }
     }
+    log.edges = edges.map(dateIn);
     if (cutOff !== undefined) this.#skipped.cutOff(cutOff);
     if (hasBrace && !hasFields && log.length === 0)
       throw new TraceError(
@@ -164,6 +168,7 @@ class LogReader {
       values,
       time: first?.time.text,
       node,
+      subject: meaning.subject,
       host,
       text: field === undefined ? record.text.slice(0, shownMax) : undefined,
       lead:

@@ -81,7 +81,10 @@ test.each([
 });
 
 test('logs whose other lines cover the same time are in one zone', async () => {
-  const files = { 'a.log': day('07:00:01 won', '07:00:03 quit'), 'b.log': day('07:00:00 started', '09:00:02 won') };
+  const files = {
+    'a.log': day('07:00:01 won', '07:00:03 quit'),
+    'b.log': day('07:00:00 started', '09:00:02 won'),
+  };
   expect((await own.validateLogs(files, ...rules)).verdict).toBe('ok');
 });
 

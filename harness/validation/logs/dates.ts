@@ -62,10 +62,16 @@ const forms: readonly RegExp[] = [
   String.raw`(?<=^(?:[\w.-]{1,64} {1,32}\| )?\[?)${clock}`,
 ].map((source) => new RegExp(source));
 
+/** The last date that was read. A line's date is asked for several times, and the next line often has the same. */
+let cached: Timestamp | undefined;
+
 export function dateIn(text: string): Timestamp | undefined {
+  if (text === cached?.text) return cached;
   for (const form of forms) {
     const found = form.exec(text);
-    if (found !== null) return dateOf(found);
+    if (found === null) continue;
+    if (found[0] !== cached?.text) cached = dateOf(found);
+    return cached;
   }
   return undefined;
 }

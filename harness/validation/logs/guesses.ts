@@ -189,7 +189,11 @@ function* aboutZones({ mapping, clocks }: Evidence, { logs }: Interpretation): G
     const [first, last] = [parts[0]?.first, parts.at(-1)?.last];
     if (first === undefined || last === undefined || first.kind === 'count') return [];
     const isZoned = first.kind === 'absolute' || first.zone !== undefined;
-    const edges = parts.flatMap((file) => file.edges.flatMap((time) => (time?.kind === 'local' && first.kind === 'local' ? [time] : [])));
+    const edges = parts.flatMap((file) =>
+      file.edges.flatMap((time) =>
+        time?.kind === 'local' && first.kind === 'local' ? [time] : [],
+      ),
+    );
     const minutes = [first, last, ...edges].map(({ nanos }) => Number(nanos / minute));
     return [{ parts, isZoned, from: Math.min(...minutes), to: Math.max(...minutes) }];
   });

@@ -253,7 +253,17 @@ function applied(
   if (rule === undefined) return other(message);
   const lead = field !== undefined || beginsOpen(pattern) ? undefined : leadOf(prefix);
   const subject = pattern.literals[0] === '' ? values?.[pattern.names[0] ?? ''] : undefined;
-  return { kind: 'event', key, subject, template: rule.line, fields, prefix, field, lead, otherFields };
+  return {
+    kind: 'event',
+    key,
+    subject,
+    template: rule.line,
+    fields,
+    prefix,
+    field,
+    lead,
+    otherFields,
+  };
 }
 
 function ruleFor(rules: readonly Rule[], fields: Fields, text = textOf): Rule | undefined {

@@ -15,8 +15,9 @@ export function againstRivals(
   if (verdict !== 'ok' && verdict !== 'violation') return outcome;
   let result = outcome;
   for (const { reading, hint, against, isRemark, trace } of rivals) {
-    const other = against === undefined || against === verdict ? trace() : undefined;
-    const found = other && run(other);
+    const other: Trace | undefined =
+      against === undefined || against === verdict ? trace() : undefined;
+    const found: Outcome | undefined = other && run(other);
     if (found === undefined || found.verdict === verdict) continue;
     const text = `the verdict is ${verdict} as read, but ${found.verdict} if ${reading}: ${hint}`;
     if (isRemark !== true)

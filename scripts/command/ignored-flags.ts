@@ -19,7 +19,7 @@ export function refuseIgnored(options: object, read: readonly string[], why: str
 }
 
 /** `dumpTrace` is `--dump-trace`; an option that is false was typed as `--no-...`. */
-function flagOf(name: string, value: unknown): string {
+export function flagOf(name: string, value: unknown): string {
   const words = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   return value === false ? `--no-${words}` : `--${words}`;
 }

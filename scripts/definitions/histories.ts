@@ -22,6 +22,7 @@ export function addJudge(program: Command): void {
       'ndjson, json, jepsen-edn, jepsen-json, jepsen-txt, porcupine-kv, etcd-log (default: detected)',
     )
     .option('--initial <json>', 'the initial state of the object, such as 0 or [1,2]')
+    .option('--negative-balances', 'with --object bank --level jepsen: allow overdrafts')
     .option('--html <file>', 'write a visualization of the violation')
     .option('--convert <format>', 'print the history in this format instead of checking it')
     .option('--seconds <n>', 'time limit; after it the verdict is unknown', natural)

@@ -25,7 +25,12 @@ export async function checkHistory(
   source: HistorySource,
   options: JudgeOptions,
 ): Promise<HistoryReport> {
-  const { object } = options;
+  const { object, level, negativeBalances } = options;
+  if (negativeBalances === true && (object !== 'bank' || level !== 'jepsen'))
+    throw new CommandError(
+      exitCodes.usage,
+      '--negative-balances needs --object bank --level jepsen',
+    );
   if (object === undefined || Object.hasOwn(vocabularies, object)) refuseKafka(source);
   if (object === undefined) return judgeTransactionFile(ofTransactions(source), options);
   if (statelessChecks.has(object)) return judgeStateless(source, object, options);

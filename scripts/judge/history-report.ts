@@ -1,5 +1,6 @@
 /** The result of checking a history, in the form that `judge` and `test-drive` print. */
 import type { Verdict } from '../../harness/conformance/result/result.ts';
+import { flagOf } from '../command/ignored-flags.ts';
 
 export interface HistoryReport {
   readonly verdict: Verdict;
@@ -21,6 +22,20 @@ export function withGaps(report: HistoryReport, gaps: readonly string[]): Histor
   const reason = [...gaps, `The rest of the history gives the verdict ${report.verdict}.`].join(
     '\n',
   );
+  return undecided(report, reason);
+}
+
+/** Adds what the verdict assumes. */
+export function withRemarks(report: HistoryReport, remarks: readonly string[]): HistoryReport {
+  if (remarks.length === 0) return report;
+  return {
+    ...report,
+    data: () => ({ ...report.data(), remarks }),
+    explanation: () => [...report.explanation(), ...remarks],
+  };
+}
+
+export function undecided(report: HistoryReport, reason: string): HistoryReport {
   return {
     ...report,
     verdict: 'unknown',
@@ -37,6 +52,7 @@ export function flagsOf<Options extends object>(
   return names.flatMap((name) => {
     const value = options[name];
     if (value === undefined || value === false) return [];
-    return value === true ? [`--${name}`] : [`--${name}`, String(value)];
+    const flag = flagOf(name, value);
+    return value === true ? [flag] : [flag, String(value)];
   });
 }

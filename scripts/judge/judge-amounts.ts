@@ -22,7 +22,7 @@ export const levelsOfAmounts: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 const conditions: Readonly<Record<string, string>> = {
-  bank: 'every read has the right total, and no balance is negative',
+  bank: 'every read has the same total, and no balance is negative',
   counter: 'every read lies between the acknowledged and the attempted additions',
 };
 

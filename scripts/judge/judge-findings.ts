@@ -13,7 +13,7 @@ import { exitCodes } from '../command/exit-codes.ts';
 import { count, duration, plural } from '../command/output.ts';
 import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
 import { readHistoryFile } from './history-file.ts';
-import { flagsOf, type HistoryReport } from './history-report.ts';
+import { flagsOf, type HistoryReport, withRemarks } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
 import { parsedInitial } from './initial-objects.ts';
 import type { LevelOptions } from './judge-transactions.ts';
@@ -34,7 +34,15 @@ export function judgeConvergence(
   const initial = parsedInitial(options.initial);
   const found = checkConvergence(history, convergentTypes.get(name)!, { initial, faults });
   const { acknowledged, lost, late } = found;
-  const report = reportOf(found, { name, level: 'eventual', history, begin }, options);
+  const isGuessed = found.verdict !== 'unknown' && !history.some(({ isFinal }) => isFinal);
+  const report = withRemarks(
+    reportOf(found, { name, level: 'eventual', history, begin }, options),
+    isGuessed
+      ? [
+          "No read is marked as final, so each process's last read after all updates counts as final.",
+        ]
+      : [],
+  );
   const isVacuous = found.verdict === 'ok' && acknowledged === 0;
   const counts =
     lost === undefined || late === undefined || found.verdict === 'unknown'
@@ -117,6 +125,10 @@ export function reportOf(
       return verdict === 'vacuous' ? [lackOfEvidence(history)] : [];
     },
     summary: `${level}: ${plural(history.length, 'operation')} on a ${statelessChecks.get(name)?.noun ?? name} in ${duration(seconds)}`,
-    flags: ['--object', name, ...flagsOf(options, ['format', 'initial', 'level'])],
+    flags: [
+      '--object',
+      name,
+      ...flagsOf(options, ['format', 'initial', 'level', 'negativeBalances']),
+    ],
   };
 }

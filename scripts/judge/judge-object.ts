@@ -4,6 +4,7 @@
  * (--json) or as a picture (--html).
  */
 import type { Fault } from '../../harness/consistency/faults.ts';
+import type { Recording } from '../../harness/consistency/formats/ndjson.ts';
 import type { History } from '../../harness/consistency/history.ts';
 import { explainContradiction } from '../../harness/consistency/linearizability/explain.ts';
 import {
@@ -23,6 +24,7 @@ import { exitCodes } from '../command/exit-codes.ts';
 import { duration, plain, plural } from '../command/output.ts';
 import { writePage } from '../command/page-file.ts';
 import { progressLine } from '../command/progress.ts';
+import { withNegativeBalances, withParameters } from './bank-parameters.ts';
 import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
 import { fittedTo } from './fitted-object.ts';
 import { readHistoryFile, withRepliesOf } from './history-file.ts';
@@ -44,8 +46,21 @@ export async function judgeObjectFile(
   const read = readHistoryFile(source, named.vocabulary, options.format);
   const { history: asWritten, notes, faults } = withRepliesOf(named.vocabulary, source, read);
   const judged = fittedTo(named, asWritten, options.initial);
-  const { object } = judged;
+  const object = options.negativeBalances
+    ? withNegativeBalances(judged.object, options)
+    : judged.object;
   for (const note of notes) process.stderr.write(`${plain(note)}\n`);
+  const subject = { ...judged, object, history: asWritten, faults };
+  const report = judgeAtLevel(name, subject, options);
+  return name === 'bank' ? withParameters(report, subject, options) : report;
+}
+
+function judgeAtLevel(
+  name: string,
+  { history: asWritten, faults, ...judged }: Judged & Recording,
+  options: LevelOptions,
+): HistoryReport {
+  const { object } = judged;
   const ordered = untied(asWritten);
   if (options.level === 'eventual' && convergentTypes.has(name))
     return judgeConvergence(name, { history: ordered.history, faults }, options);

@@ -57,6 +57,7 @@ export interface LevelOptions {
   readonly seconds?: number;
   /** The initial value of every register, as JSON. */
   readonly initial?: string;
+  readonly negativeBalances?: boolean;
   /** Where to write the picture of a violation. */
   readonly html?: string;
   readonly json?: boolean;

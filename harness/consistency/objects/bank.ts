@@ -43,7 +43,7 @@ export function bank(initial: Balances): SequentialObject<Balances, BankInput, B
       shows: (input, output) =>
         input.type === 'balances' ? (Object(output) as Balances) : undefined,
     },
-    impossible: (history, first) => wrongRead(history, totalOf(first), first),
+    impossible: (history, first) => wrongRead(history, totalOf(first), { opening: first }),
     describe(input, output, outcome) {
       if (input.type === 'balances') return phrase(['balances'], { output, outcome, tells: true });
       const words = ['transfer', input.amount, input.from, 'to', input.to];

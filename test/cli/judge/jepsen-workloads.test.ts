@@ -52,6 +52,39 @@ describe('a bank', () => {
     },
   );
 
+  const jepsen = ['--object', 'bank', '--level', 'jepsen'];
+  const reads = (...values: string[]): string[] =>
+    values.map((each) => call(1, 'read', 'nil', each));
+
+  test('whose total is first seen after a transfer needs --initial, unless it is 100', async () => {
+    const file = write('late.edn', start[1]!, ...reads('{1 2, 2 4}'));
+    expect(await judge(file, ...jepsen)).toMatch(/total 6 is taken from.*--initial.*\[unknown]/);
+    expect(await judge(file, '--object', 'bank')).toContain('total 6 is taken from');
+    expect(await verdictOf(file, ...jepsen, '--initial', '6')).toBe('ok');
+    expect(await verdictOf(file, ...jepsen, '--initial', '10')).toBe('violation');
+    write(file, start[1]!, ...reads('{1 60, 2 40}'));
+    expect(await judge(file, ...jepsen)).toMatch(/total 100 is taken from.*\[ok]/);
+  });
+
+  test('may be overdrawn with --negative-balances, but may not lose money', async () => {
+    const file = write('debt.edn', ...start, ...reads('{1 -1, 2 11}'));
+    const allowing = [file, ...jepsen, '--negative-balances'];
+    expect(await judge(file, ...jepsen)).toMatch(/--negative-balances.*\[violation]/);
+    expect(await verdictOf(...allowing)).toBe('ok');
+    for (const initial of ['9', '{"1":5,"2":4}'])
+      expect(await judge(...allowing, '--initial', initial)).toMatch(
+        /\[violation].* --negative-balances/,
+      );
+    expect(await judge(file, '--object', 'bank', '--negative-balances')).toContain('needs');
+  });
+
+  test('blames the odd read, but trusts one that precedes all transfers', async () => {
+    const odd = write('odd.edn', start[1]!, ...reads('{1 3, 2 3}', '{1 3, 2 7}', '{1 3, 2 7}'));
+    expect(await judge(odd, ...jepsen)).toMatch(/add up to 6.*wrong total: 1 of 3/);
+    const lost = write('lost.edn', ...start, ...reads('{1 3, 2 3}', '{1 3, 2 3}'));
+    expect(await judge(lost, ...jepsen)).toMatch(/add up to 6.*wrong total: 2 of 3/);
+  });
+
   test('with timeouts and old snapshots satisfies snapshot isolation', async () => {
     const history = ledgerHistory('bank', { length: 400, seed: 1, timeouts: 0.02, staleness: 8 });
     const file = write('stale.ndjson', formatNdjson(history));
@@ -77,6 +110,13 @@ describe('a counter', () => {
   ])("between 2 and 8 that is read as %i gets Jepsen's verdict %s", async (count, verdict) => {
     const file = write('counter.edn', ...start, call(2, 'read', 'nil', `${count}`));
     expect(await verdictOf(file, '--object', 'counter', '--level', 'jepsen')).toBe(verdict);
+  });
+
+  test('says which reads it takes as final', async () => {
+    const file = write('counter.edn', ...start, call(2, 'read', 'nil', '1'));
+    expect(await judge(file, '--object', 'counter', '--level', 'eventual')).toContain(
+      'No read is marked as final',
+    );
   });
 
   test("whose search gives up is unknown, with the remark that Jepsen's condition holds", async () => {

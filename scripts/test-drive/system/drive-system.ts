@@ -3,6 +3,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { worst } from '../../../harness/conformance/result/result.ts';
 import { formatNdjson } from '../../../harness/consistency/formats/ndjson.ts';
+import type { History } from '../../../harness/consistency/history.ts';
 import { exitCodeOf } from '../../command/exit-codes.ts';
 import {
   bracket,
@@ -19,6 +20,7 @@ import { checkHistory } from '../../judge/check-history.ts';
 import type { HistoryReport } from '../../judge/history-report.ts';
 import { openHistory } from '../../judge/history-source.ts';
 import { shortPath, writePieces } from '../../repository.ts';
+import { differencesFromMaelstrom } from '../maelstrom/differences.ts';
 import { figureRows, figuresOf } from '../report.ts';
 import { errorCounts, objectionsTo, secondsWithoutAnswers } from './assessment.ts';
 import { type NamedPlan, planOf, type SystemOptions } from './plan.ts';
@@ -34,12 +36,18 @@ export async function driveSystem(options: SystemOptions): Promise<number> {
   mkdirSync(plan.folder, { recursive: true });
   const run = await runWithProgress(plan, options.json);
   const file = shortPath(join(plan.folder, 'history.ndjson'));
-  writePieces(file, [
-    ...run.history.map((one) => formatNdjson([one])),
-    formatNdjson([], run.faults),
-  ]);
   const check = await checkOf(file, run, plan);
-  const result = resultOf(run, plan, check);
+  const found = resultOf(run, plan, check);
+  const passes = async (history: History): Promise<boolean> => {
+    const part = join(plan.folder, 'part.ndjson');
+    const report = await checkOf(part, { ...run, history }, plan).finally(() => rmSync(part));
+    return report?.verdict === 'ok';
+  };
+  const remarks =
+    options.bin === undefined
+      ? []
+      : await differencesFromMaelstrom({ ...run, verdict: found.verdict }, plan, passes);
+  const result = { ...found, words: [found.words ?? [], remarks].flat().join('\n') || undefined };
   if (options.json === true)
     printJson({ ...result, file, check: check && { verdict: check.verdict, ...check.data() } });
   else printResult(result, { plan, check, file });
@@ -65,12 +73,16 @@ async function runWithProgress(plan: NamedPlan, json: boolean | undefined): Prom
   }
 }
 
-/** Checks the file, so that `judge` gives the same result. `undefined` if there is nothing to check. */
+/** Writes the history and checks the file, so that `judge` gives the same result. `undefined` if there is nothing to check. */
 async function checkOf(
   file: string,
   run: SystemRun,
   { workload: { object }, level }: NamedPlan,
 ): Promise<HistoryReport | undefined> {
+  writePieces(file, [
+    ...run.history.map((one) => formatNdjson([one])),
+    formatNdjson([], run.faults),
+  ]);
   // A run that ended early had no time to converge.
   if (run.history.length === 0 || (run.exits.length > 0 && level === 'eventual')) return undefined;
   return checkHistory(openHistory([file]), {

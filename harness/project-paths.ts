@@ -23,6 +23,7 @@ import { describeDiagnostics, exitCodeOfDiagnostics } from './tla/describe-diagn
 import { DiagnosticError } from './tla/diagnostic.ts';
 import { loadSpec } from './tla/engine.ts';
 import type { Host } from './tla/modules/host.ts';
+import { findAlgorithm } from './tla/pluscal/algorithm.ts';
 import type { Spec } from './tla/spec.ts';
 import { loadSpecification, type SpecificationFiles } from './tla/specification.ts';
 import { loadGrammar } from './tla/syntax/grammar.ts';
@@ -172,6 +173,8 @@ export function filesOf(project: ProjectPaths, config: string): SpecificationFil
   return {
     resolver,
     specPath,
+    // A mutant of a translation differs from its algorithm on purpose.
+    keepsTranslation: [...replaced.values()].some((each) => findAlgorithm(each)?.translation),
     config: { text, file },
     ofConfig: (other) => filesOf(project, other),
   };

@@ -5,6 +5,7 @@
  */
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
+import { checkResult } from '../harness/conformance/result/check-result.ts';
 import { isAsExpected, withExpectation } from '../harness/conformance/result/expectation.ts';
 import type { CheckResult } from '../harness/conformance/result/result.ts';
 import { CommandError } from './command/command-error.ts';
@@ -21,9 +22,10 @@ import {
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
 import { searchLine } from './command/search-line.ts';
-import { runEngine } from './engine/engine.ts';
+import { type EngineInput, inputOfFiles, runFile } from './engine/engine.ts';
 import { findTargets, type Target } from './engine/target.ts';
 import { shortPath } from './repository.ts';
+import { type Caveat, caveatsOn } from './tlc/caveats.ts';
 import { disagreements } from './tlc/compare.ts';
 import { type DistributedCommandOptions, distributed } from './tlc/distributed-command.ts';
 import {
@@ -57,7 +59,7 @@ interface Comparison {
   readonly tlc: TlcResult;
   readonly engine?: CheckResult;
   readonly differences: readonly string[];
-  /** Why the engine was not run, and which modules TLC is missing. */
+  /** Why the results were not compared, what TLC lacks, and why its verdict was withdrawn. */
   readonly remarks: readonly string[];
 }
 
@@ -78,7 +80,13 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
   const java = findJava(options);
   const jar = await findJar({ jar: options.jar, download: downloadFile });
   if (jar.warning !== undefined) process.stderr.write(`warning: ${plain(jar.warning)}\n`);
-  const common = { java, jar, modules, typed: forwardedFlags(flags, jar) };
+  const common = {
+    java,
+    jar,
+    modules,
+    typed: forwardedFlags(flags, jar),
+    repeated: repeatedFlags(options),
+  };
   if (options.distributed === true)
     return distributed(targets, common, { ...options, ...distributedFlags(flags) });
   if (options.dryRun === true) return dryRun(targets, common);
@@ -94,7 +102,7 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
     return exitCode;
   }
   printSummary(comparisons);
-  if (exitCode !== exitCodes.ok) print(reproduce(comparisons, argument, options));
+  if (exitCode !== exitCodes.ok) print(reproduce(comparisons, argument, common.repeated));
   return exitCode;
 }
 
@@ -129,7 +137,26 @@ async function compareOne(
   const run = { ...runOf(target, common), onProgress: line.update, signal };
   const found = await runTlc(run).finally(done);
   line.clear();
-  const result = { ...found, ...withExpectation(found, expected) };
+  const input = {
+    ...inputOfFiles(spec, config, typed.isDeadlockChecked),
+    keepsTranslation: options.keepTranslation,
+  };
+  const { caveats: ofEngine, ...compared } = await compareWithEngine(found, input, common, options);
+  const caveats = [...(await caveatsOn(found, input, modules.libraries)), ...ofEngine];
+  const verdict =
+    found.verdict === 'ok' ? caveats.find((each) => each.verdict)?.verdict : undefined;
+  const result =
+    verdict === undefined ? found : { ...found, verdict, exitCode: exitCodes[verdict] };
+  const remarks = [...new Set(caveats.map(({ remark }) => remark))];
+  return { target, tlc: { ...result, ...withExpectation(result, expected) }, ...compared, remarks };
+}
+
+async function compareWithEngine(
+  result: TlcResult,
+  input: EngineInput,
+  { modules, typed }: Common,
+  options: TlcCommandOptions,
+): Promise<Pick<Comparison, 'engine' | 'differences'> & { readonly caveats: readonly Caveat[] }> {
   const missing = missingModule(result.verdict === 'unknown' ? result.error : undefined);
   const other = typed.incomparable;
   if (!options.compare || missing !== undefined || other !== undefined) {
@@ -142,17 +169,30 @@ async function compareOne(
         ? ['a simulation that finds no violation is not a proof']
         : []),
     ];
-    return { target, tlc: result, differences: [], remarks };
+    return { differences: [], caveats: remarks.map((remark) => ({ remark })) };
   }
-  const ours = progressUnless(options.json, `engine ${label}`);
-  const engine = await runEngine(spec, config, {
-    onProgress: ours.update,
-    libraries: modules.libraries,
-    deadlock: typed.isDeadlockChecked,
-  });
-  ours.clear();
-  const differences = disagreements(result, engine, typed.workers);
-  return { target, tlc: result, engine, differences, remarks: [] };
+  const line = progressUnless(options.json, `engine ${input.config.file}`);
+  // The engine must read the same text as TLC.
+  const run = await runFile(
+    { ...input, keepsTranslation: true },
+    { onProgress: line.update, libraries: modules.libraries },
+  );
+  line.clear();
+  const engine = checkResult(run, result.config, result.module);
+  const { overBudget, remarks = [] } = 'outcome' in run ? run.outcome : {};
+  if (engine.exitCode === exitCodes.unknown) {
+    const remark = `not compared with the engine: ${engine.error}`;
+    return { differences: [], caveats: [{ remark, verdict: overBudget ? undefined : 'unknown' }] };
+  }
+  // TLC has no verdict `vacuous`.
+  const isVacuous = engine.verdict === 'vacuous';
+  const asTlc: CheckResult = isVacuous
+    ? { ...engine, verdict: 'ok', exitCode: exitCodes.ok }
+    : engine;
+  const caveats = isVacuous
+    ? remarks.map((remark): Caveat => ({ remark, verdict: 'vacuous' }))
+    : [];
+  return { engine, differences: disagreements(result, asTlc, typed.workers), caveats };
 }
 
 function runOf({ spec, config }: Target, { java, jar, typed, modules }: Common): TlcOptions {
@@ -220,16 +260,23 @@ function toJson({ tlc: result, engine, differences, remarks }: Comparison): obje
   };
 }
 
-function reproduce(
-  comparisons: readonly Comparison[],
-  argument: string,
-  { compare, library = [], flags = [] }: TlcCommandOptions,
-): string {
-  const only = [
+function repeatedFlags(options: TlcCommandOptions): readonly string[] {
+  const { compare, jar, java, keepTranslation, library = [], flags = [] } = options;
+  return [
     ...(compare ? [] : ['--no-compare']),
+    ...(jar === undefined ? [] : ['--jar', jar]),
+    ...(java === undefined ? [] : ['--java', java]),
+    ...(keepTranslation === true ? ['--keep-translation'] : []),
     ...library.flatMap((each) => ['--library', each]),
     ...flags.filter(({ name }) => name !== '-config').flatMap(wordsOf),
   ];
+}
+
+function reproduce(
+  comparisons: readonly Comparison[],
+  argument: string,
+  only: readonly string[],
+): string {
   const bad = comparisons.find(
     ({ tlc: result, differences }) => differences.length > 0 || !isAsExpected(result),
   );
@@ -242,7 +289,7 @@ function dryRun(targets: readonly Target[], common: Common): number {
   const folder = '/tmp/lockstep-tlc';
   print(command('mkdir', '-p', folder));
   for (const target of targets) {
-    const words = tlcArguments(runOf(target, common), folder);
+    const words = tlcArguments(runOf(target, common), folder).filter((word) => word !== '-tool');
     print(`(${command('cd', dirname(target.spec))} && ${command(common.java, ...words)})`);
   }
   return exitCodes.ok;

@@ -330,7 +330,7 @@ function tableOperator(name: Identifier, rows: readonly Row[], arity: number): D
   });
 }
 
-function nativeOperator(
+export function nativeOperator(
   { name, span }: Identifier,
   arity: number,
   apply: (...args: Value[]) => Value,

@@ -28,6 +28,17 @@ export class DiagnosticError extends Error {
   }
 }
 
+/** A duplicate name is detected twice: by the name check and by resolution. */
+export function firstOfEachLine(diagnostics: readonly Diagnostic[]): Diagnostic[] {
+  const seen = new Set<string>();
+  return diagnostics.filter(({ code, span }) => {
+    const key = `${code} ${span.file} ${span.line}`;
+    if (code === 'TLA206' && seen.has(key)) return false;
+    seen.add(key);
+    return true;
+  });
+}
+
 /** One frame of the operator call chain that led to an evaluation error, innermost first. */
 export interface Frame {
   /** The operator's name and arguments. */

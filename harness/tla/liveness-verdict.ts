@@ -14,6 +14,7 @@ import {
   type LivenessViolation,
 } from './temporal/liveness.ts';
 import { refuseMerged } from './temporal/merging.ts';
+import { refuseRandom } from './temporal/random-values.ts';
 import { labelTrace, type TraceState } from './trace/label.ts';
 
 export interface LivenessOptions extends Limits {
@@ -51,14 +52,23 @@ export function livenessVerdict(
   found: Searched,
   options: LivenessOptions,
 ): LivenessFinding | undefined {
-  const refused =
-    found.table.hasMerged && options.unsound !== true ? refuseMerged(spec) : undefined;
-  if (refused !== undefined) return { verdict: 'unknown', exitCode: 2, limit: refused };
+  const refusal = (limit: string | undefined): LivenessFinding | undefined =>
+    limit === undefined || options.unsound === true
+      ? undefined
+      : { verdict: 'unknown', exitCode: 2, limit };
+  const merging = found.table.hasMerged ? refuseMerged(spec) : undefined;
+  // Steps that the search did not record would be drawn again.
+  const redrawn = found.steps === undefined ? refuseRandom(spec, 'steps') : undefined;
+  const refused = refusal(merging ?? redrawn ?? refuseRandom(spec, 'formulas'));
+  if (refused !== undefined) return refused;
   // Steps and atoms are evaluated again here, so suppress the prints and TLCSet calls that have already happened.
   const muted = { print: () => undefined, set: () => undefined };
-  return withoutWrites(() =>
+  const finding = withoutWrites(() =>
     withHost(muted, () => searchForCounterexample(spec, plan, found, options)),
   );
+  const passes =
+    found.prefix === undefined && (finding === undefined || finding.verdict === 'vacuous');
+  return (passes ? refusal(refuseRandom(spec, 'steps')) : undefined) ?? finding;
 }
 
 /** TLCGet for formulas that are evaluated after the search, on the state that `onState` was last given. */

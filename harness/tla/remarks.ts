@@ -1,4 +1,5 @@
 /** The caveats on the verdict of a check that follow from its configuration and mode. */
+import { isRandom } from './compile/analysis.ts';
 import type { StateTable } from './explore/state-table.ts';
 import type { Specification } from './specification.ts';
 import { refuseMerged } from './temporal/merging.ts';
@@ -8,6 +9,8 @@ export function remarksOn(spec: Specification, mode: string): readonly string[] 
   const remarks = [...spec.remarks];
   if (mode === 'simulate' && spec.postconditions.length + spec.possible.length > 0)
     remarks.push('POSTCONDITION and _POSSIBLE are not checked in simulation mode');
+  if (mode !== 'simulate' && [spec.init, spec.next].some((expr) => expr && isRandom(expr)))
+    remarks.push('of the random values, only those drawn with this seed were explored');
   if (spec.liveness.length === 0) return remarks;
   if (spec.constraints.length + spec.actionConstraints.length > 0)
     remarks.push('temporal properties were checked on the constrained state graph only');

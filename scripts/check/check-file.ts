@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import { grammarFiles } from '../../harness/files.ts';
 import type { CheckOutcome } from '../../harness/tla/check.ts';
 import { describeOutcome, place } from '../../harness/tla/report.ts';
-import type { Specification } from '../../harness/tla/specification.ts';
+import { loadModules } from '../../harness/tla/semantics/load.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
 import { type OutcomeJson, outcomeJson } from '../../harness/tla/trace/outcome-json.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -14,7 +14,7 @@ import { bracket, command, count, plain, print, printJson } from '../command/out
 import { progressUnless } from '../command/progress.ts';
 import { searchLine } from '../command/search-line.ts';
 import type { AdjustedConfig } from '../engine/adjusted-config.ts';
-import { type EngineRun, runFile } from '../engine/engine.ts';
+import { type EngineInput, type EngineRun, filesOfInput, runFile } from '../engine/engine.ts';
 import { filesWith } from '../engine/spec-files.ts';
 import { readSpecText, shortPath } from '../repository.ts';
 import { type CheckInput, engineOptions, inputOf, reproduce } from './check-input.ts';
@@ -30,7 +30,7 @@ export async function checkFile(
   options: CheckOptions,
   tool?: ToolReport,
 ): Promise<number> {
-  const text = readSpecText(spec);
+  readSpecText(spec);
   refuseOutputs(options);
   await loadGrammar(grammarFiles);
   const { input, adjusted, remarks, isEmpty } = inputOf(spec, options);
@@ -47,14 +47,22 @@ export async function checkFile(
   });
   line.clear();
   const { late, refused } = writeFiles(run, options);
-  const pluscal = pluscalOf(run, shortPath(spec), text);
+  const pluscal = pluscalOf(run, input, options);
+  const skipsAlgorithm =
+    pluscal.length > 0 && 'outcome' in run && run.specification.init === undefined;
   const all = [...remarks, ...late, ...pluscal];
-  const result = withRefused(resultOf(run, { remarks: all, isEmpty }, options), refused);
+  const result = withRefused(
+    resultOf(run, { remarks: all, isEmpty: isEmpty || skipsAlgorithm }, options),
+    refused,
+  );
   if (tool !== undefined) return tool.finish(run, result);
   // TLC 1.7.4 reads neither Toolbox models nor CONFIG sections.
   const isForTlc =
     options.inductive === undefined && !/\.(launch|tla)( |$)/.test(input.config.file);
-  const larger = isForTlc ? largerModels(spec, options) : undefined;
+  const first = adjusted === undefined ? '' : '. Save the configuration below, and run';
+  const larger = isForTlc
+    ? `  TLC keeps its states on disk, and can check larger models${first}:\n  ${largerModels(spec, options)}`
+    : undefined;
   if (options.json === true) printJson(result);
   else report(run, result, input.config.file, larger);
   if (isEmpty && pluscal.length === 0 && options.json !== true)
@@ -66,12 +74,20 @@ export async function checkFile(
   return result.exitCode;
 }
 
-/** Remarks on PlusCal in every loaded module, or only in the root module if loading failed. */
-function pluscalOf(run: EngineRun, rootFile: string, rootText: string): readonly string[] {
-  if ('diagnostics' in run) return pluscalRemarks(rootFile, rootText);
-  const { texts, translated } = run.specification;
-  return [...texts].flatMap(([file, text]) =>
-    pluscalRemarks(file, text, translated.includes(file)),
+/** Remarks on PlusCal in every module, also if they have errors. */
+function pluscalOf(
+  run: EngineRun,
+  input: EngineInput,
+  { library = [], keepTranslation = false }: CheckOptions,
+): readonly string[] {
+  if ('outcome' in run) return pluscalRemarks(run.specification, keepTranslation);
+  // A module that is nested too deeply cannot be read again.
+  if (run.diagnostics[0]?.code === 'TLA106') return [];
+  const { specPath, resolver } = filesOfInput(input, library);
+  const loaded = loadModules(specPath, resolver, keepTranslation);
+  return pluscalRemarks(
+    { ...loaded, translated: [...loaded.translations.keys()] },
+    keepTranslation,
   );
 }
 
@@ -134,7 +150,7 @@ function withRefused(result: OutcomeJson, refused: readonly string[]): OutcomeJs
   return { ...result, exitCode, remarks: [...(result.remarks ?? []), ...refused] };
 }
 
-/** `larger`: the command for TLC's distributed mode on the same files. */
+/** `larger`: the advice to run TLC on the same files. */
 function report(run: EngineRun, result: OutcomeJson, config: string, larger?: string): void {
   if ('diagnostics' in run) {
     print(`${bracket(result.verdict)} ${plain(config)}`);
@@ -151,7 +167,7 @@ function report(run: EngineRun, result: OutcomeJson, config: string, larger?: st
   if (outcome.limit !== undefined) {
     print(`  ${plain(outcome.limit)}`);
     if (outcome.overBudget === true && outcome.simulation === undefined && larger !== undefined)
-      printLarger(specification, larger);
+      print(plain(larger));
   }
   printStatistics(outcome);
   const reportText = describeOutcome(specification, outcome);
@@ -162,15 +178,18 @@ function printRemarks({ remarks = [] }: OutcomeJson): void {
   for (const remark of remarks) print(`  ${plain(remark)}`);
 }
 
-function largerModels(spec: string, { config }: CheckOptions): string {
-  const words = config === undefined ? [] : ['--config', shortPath(resolve(config))];
-  return command('npx', 'lockstep', 'tlc', shortPath(spec), ...words, '--distributed');
-}
-
-function printLarger({ liveness }: Specification, larger: string): void {
-  const without = liveness.length === 0 ? '' : ', without the temporal properties';
-  print(`  TLC can check larger models, on one machine or several${without}:`);
-  print(`  ${larger}`);
+/** A comparison would take the engine to the same limit again. */
+function largerModels(
+  spec: string,
+  { config, library = [], deadlock, keepTranslation }: CheckOptions,
+): string {
+  const words = [
+    ...(config === undefined ? [] : ['--config', shortPath(resolve(config))]),
+    ...library.flatMap((each) => ['--library', each]),
+    ...(deadlock === false ? ['-deadlock'] : []),
+    ...(keepTranslation === true ? ['--keep-translation'] : []),
+  ];
+  return command('npx', 'lockstep', 'tlc', shortPath(spec), ...words, '--no-compare');
 }
 
 function printStatistics({ simulation, coverage }: CheckOutcome): void {

@@ -41,9 +41,11 @@ export function inputOf(spec: string, options: CheckOptions): CheckInput {
   if (found !== undefined) refuseMissing(spec, found, constants, source.remarks);
   const idle = [...ineffectiveFlags(options), ...ineffectiveLibraries(options)];
   const remarks = [...(found?.remarks ?? []), ...source.remarks, ...idle];
-  const input = source.input ?? {
+  const input: EngineInput = {
     specPath: spec,
     config: { text: found?.text ?? '', file: '(command line)' },
+    ...source.input,
+    keepsTranslation: options.keepTranslation,
   };
   const {
     config: { text, file },
@@ -151,7 +153,11 @@ function behaviourOf(spec: string, options: CheckOptions): Found {
   try {
     const input = { specPath: spec, config: { text: '', file: '' } };
     const { resolver, specPath } = filesOfInput(input, options.library ?? []);
-    const { resolved, translated } = loadSpecification({ resolver, specPath });
+    const { resolved, translated } = loadSpecification({
+      resolver,
+      specPath,
+      keepsTranslation: options.keepTranslation,
+    });
     const defines = (name: string) => {
       const entity = resolved.scope.find(name);
       return entity?.kind === 'definitionEntity' && entity.definition.parameters.length === 0;
@@ -239,6 +245,7 @@ export function reproduce(spec: string, options: CheckOptions): string {
   for (const each of options.library ?? []) words.push('--library', each);
   for (const each of options.allowRead ?? []) words.push('--allow-read', each);
   if (options.allowWrite === true) words.push('--allow-write');
+  if (options.keepTranslation === true) words.push('--keep-translation');
   if (options.deadlock === false) words.push('--no-deadlock');
   for (const name of ['dfs', 'simulate', 'continue', 'unsound', 'coverage'] as const)
     if (options[name] === true && !isSaidByTlc(name, options)) words.push(`--${name}`);

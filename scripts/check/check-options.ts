@@ -25,6 +25,7 @@ export interface CheckOptions {
   readonly seed?: number;
   readonly continue?: boolean;
   readonly unsound?: boolean;
+  readonly keepTranslation?: boolean;
   readonly coverage?: boolean;
   readonly dumpTrace?: string;
   readonly dumpGraph?: string;

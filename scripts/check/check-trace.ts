@@ -7,6 +7,7 @@ import {
   orError,
 } from '../../harness/tla/diagnostic.ts';
 import { setHost, silentHost } from '../../harness/tla/modules/host.ts';
+import { refuseStale } from '../../harness/tla/pluscal/stale.ts';
 import { loadSpecification, type Specification } from '../../harness/tla/specification.ts';
 import { readTrace } from '../../harness/tla/trace/files.ts';
 import { judgeTrace } from '../../harness/tla/trace/judge.ts';
@@ -29,7 +30,7 @@ export async function judgeTraceFile(
   let specification: Specification;
   let steps: ReturnType<typeof readTrace>;
   try {
-    specification = loadSpecification(filesOfInput(input, library ?? []));
+    specification = refuseStale(loadSpecification(filesOfInput(input, library ?? [])));
     steps = readTrace(readText(resolve(file)), specification);
   } catch (error) {
     if (!(error instanceof DiagnosticError) && !(error instanceof FormatError)) throw error;

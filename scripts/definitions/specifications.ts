@@ -12,6 +12,11 @@ export interface TlcWords {
   readonly translator?: readonly string[];
 }
 
+const keepTranslation = [
+  '--keep-translation',
+  'check the written TLA+, even if its PlusCal algorithm differs',
+] as const;
+
 export function addModelChecking(program: Command, { extras, flags = [] }: TlcWords): void {
   withModes(
     jsonCommand(
@@ -41,6 +46,7 @@ export function addModelChecking(program: Command, { extras, flags = [] }: TlcWo
     .option('--jar <file>', 'tla2tools.jar (default: TLA2TOOLS_JAR, the cache, or a download)')
     .option('--java <file>', 'the java command (default: from JAVA_HOME or the PATH)')
     .option('--library <path>', 'a folder or jar with modules (repeatable)', repeated)
+    .option(...keepTranslation)
     .option('--no-compare', 'only run TLC')
     .option('--distributed', "TLC's distributed mode: one server with local and remote workers")
     .option('--workers <n>', 'with --distributed: number of local workers (default: 2)', natural)
@@ -109,13 +115,14 @@ function withModes(command: Command): Command {
     .option('--states <n>', 'stop after n distinct states', natural)
     .option('--depth <n>', 'stop at this depth', natural)
     .option('--seconds <n>', 'stop after n seconds', natural)
-    .option('--memory <mb>', 'stop when the process uses more memory than this', natural)
+    .option('--memory <mb>', 'stop soon after the process exceeds this much memory', natural)
     .option('--dfs', 'search depth-first, to --depth (default: 100)')
     .option('--simulate', 'simulate random behaviours of --depth states (default: 100)')
     .option('--count <n>', 'with --simulate: number of behaviours (default: 1000)', natural)
     .option('--seed <n>', 'the random seed', natural)
     .option('--continue', 'find all violations, not only the first')
-    .option('--unsound', 'allow liveness checking with SYMMETRY or VIEW, as TLC does')
+    .option('--unsound', 'allow liveness checking with SYMMETRY, VIEW or random values')
+    .option(...keepTranslation)
     .option('--coverage', 'report action and guard coverage, and invariants that hold vacuously')
     .option(
       '--allow-read <path>',

@@ -43,8 +43,6 @@ export interface EngineOptions extends Omit<CheckOptions, 'onProgress' | 'thread
   readonly onProgress?: OnProgress;
   /** Folders with modules, besides the specification's own. */
   readonly libraries?: readonly string[];
-  /** False: as with TLC's -deadlock, whatever the configuration says. */
-  readonly deadlock?: boolean;
   /** Ctrl-C stops the search rather than the process, so the counts so far can be reported. */
   readonly interruptible?: boolean;
 }
@@ -57,6 +55,7 @@ export interface EngineInput {
   readonly folders?: readonly string[];
   /** A module that extends the specification and is checked in its place; it has no file. */
   readonly module?: { readonly name: string; readonly text: string };
+  readonly keepsTranslation?: boolean | undefined;
 }
 
 /** The result of a run: an outcome, or the diagnostics of invalid input. */
@@ -81,12 +80,15 @@ export async function runEngine(
   configPath: string,
   options: EngineOptions = {},
 ): Promise<CheckResult> {
-  const file = shortPath(configPath);
-  const read = readConfig(configPath);
-  const text = options.deadlock === false ? withoutDeadlock(read) : read;
-  const config = { text, file };
-  const run = await runFile({ specPath, config, folders: [dirname(configPath)] }, options);
+  const run = await runFile(inputOfFiles(specPath, configPath), options);
   return checkResult(run, basename(configPath), basename(specPath, '.tla'));
+}
+
+/** `deadlock`: false acts like TLC's -deadlock, whatever the configuration says. */
+export function inputOfFiles(specPath: string, configPath: string, deadlock = true): EngineInput {
+  const read = readConfig(configPath);
+  const config = { text: deadlock ? read : withoutDeadlock(read), file: shortPath(configPath) };
+  return { specPath, config, folders: [dirname(configPath)] };
 }
 
 /** Like `runEngine`, but takes the configuration as text and returns the full outcome. */
@@ -185,13 +187,19 @@ function environment(): Readonly<Record<string, string>> {
 
 /** What `loadSpecification` needs for an input. */
 export function filesOfInput(
-  { specPath, config, folders = [], module }: EngineInput,
+  { specPath, config, folders = [], module, keepsTranslation }: EngineInput,
   libraries: readonly string[],
 ) {
   const here = fileResolver([...folders, ...libraries, library]);
-  if (module === undefined) return { resolver: here, specPath: shortPath(specPath), config };
+  if (module === undefined)
+    return { resolver: here, specPath: shortPath(specPath), config, keepsTranslation };
   const path = join(dirname(shortPath(specPath)), `${module.name}.tla`);
-  return { resolver: withModule(here, path, module.text), specPath: path, config };
+  return {
+    resolver: withModule(here, path, module.text),
+    specPath: path,
+    config,
+    keepsTranslation,
+  };
 }
 
 /** Loads a specification for the conformance harness. Throws DiagnosticError. */

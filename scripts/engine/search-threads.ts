@@ -15,7 +15,7 @@ import { root } from '../repository.ts';
 
 /** The files of a specification as the main thread read them, so that an edit during the search changes nothing. */
 export interface RecordedFiles
-  extends Pick<SpecificationFiles, 'specPath' | 'config' | 'constants'> {
+  extends Pick<SpecificationFiles, 'specPath' | 'config' | 'constants' | 'keepsTranslation'> {
   readonly texts: Map<string, string | undefined>;
   /** By `lookupKey`. */
   readonly paths: Map<string, string | undefined>;
@@ -41,10 +41,15 @@ export function channelOf(port: MessagePort): Channel {
 
 /** Load the specification from the returned files, and check it with the returned threads. */
 export function withThreads(
-  { resolver, specPath, config, constants }: SpecificationFiles,
+  { resolver, specPath, config, constants, keepsTranslation }: SpecificationFiles,
   settings: Omit<Threads, 'connect'>,
 ): { readonly files: SpecificationFiles; readonly threads: Threads } {
-  const given = { specPath, ...(config && { config }), ...(constants && { constants }) };
+  const given = {
+    specPath,
+    keepsTranslation,
+    ...(config && { config }),
+    ...(constants && { constants }),
+  };
   const recorded: RecordedFiles = { ...given, texts: new Map(), paths: new Map() };
   const noted = (into: RecordedFiles['texts'], key: string, answer: string | undefined) => {
     into.set(key, answer);

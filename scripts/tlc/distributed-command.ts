@@ -36,11 +36,14 @@ export interface DistributedCommandOptions {
   readonly deadlock?: boolean;
   readonly host: string;
   readonly port?: number;
+  readonly keepTranslation?: boolean;
   readonly dryRun?: boolean;
   readonly json?: boolean;
 }
 
 interface Tools {
+  /** The options that a command needs to repeat the run. */
+  readonly repeated: readonly string[];
   readonly java: string;
   readonly jar: Jar;
   readonly modules: { readonly libraries: readonly string[]; readonly jars: readonly string[] };
@@ -64,7 +67,7 @@ export async function distributed(
   const exitCode = bad === undefined ? exitCodes.ok : exitCodeOfCheck(bad);
   if (options.json === true) {
     printJson({ verdict: verdictOf(exitCode), exitCode, jar: tools.jar, results });
-  } else if (bad !== undefined) print(reproduce(targets[results.indexOf(bad)] as Target));
+  } else if (bad !== undefined) print(reproduce(targets[results.indexOf(bad)] as Target, tools));
   return exitCode;
 }
 
@@ -80,6 +83,7 @@ async function runOne(
     specPath: spec,
     config: { text, file: shortPath(config) },
     folders: [dirname(config), dirname(spec), ...modules.libraries],
+    keepsTranslation: options.keepTranslation,
   });
   const refused = 'diagnostics' in loaded ? loaded : refusal(loaded);
   if (refused !== undefined) return checkResult(refused, basename(config), basename(spec, '.tla'));
@@ -102,7 +106,7 @@ async function runOne(
 }
 
 /**
- * A result for a false assumption, or for a property that TLC would skip. Undefined if TLC can run.
+ * A result for a false assumption, a stale translation, or a property that TLC would skip. Undefined if TLC can run.
  */
 function refusal(specification: Specification): EngineRun | undefined {
   const { liveness, postconditions, possible } = specification;
@@ -113,12 +117,17 @@ function refusal(specification: Specification): EngineRun | undefined {
     next: undefined,
     invariants: [],
     liveness: [],
+    stale: [],
   };
   const outcome = check(still, { host: engineHost });
   if (outcome.verdict !== 'ok') return { specification, outcome };
   const ignored = liveness[0] ?? postcondition;
-  if (ignored === undefined) return undefined;
-  const limit = `TLC's distributed mode does not check ${ignored.name}, a ${postcondition === ignored ? 'POSTCONDITION' : 'temporal property'}: leave it out of this configuration, and check it on a smaller model`;
+  const stale = specification.stale.find(({ isOnlyFairness }) => !isOnlyFairness);
+  const limit = stale
+    ? `${stale.message}: translate again, or pass --keep-translation`
+    : ignored &&
+      `TLC's distributed mode does not check ${ignored.name}, a ${postcondition === ignored ? 'POSTCONDITION' : 'temporal property'}: leave it out of this configuration, and check it on a smaller model`;
+  if (limit === undefined) return undefined;
   const { unknown } = exitCodes;
   return { specification, outcome: { ...outcome, verdict: 'unknown', exitCode: unknown, limit } };
 }
@@ -151,7 +160,7 @@ function elsewhere(run: Pick<DistributedOptions, 'port' | 'host'>): string {
   return ['java', ...words].join(' ');
 }
 
-function reproduce({ spec, config }: Target): string {
-  const words = [shortPath(spec), '--config', shortPath(config), '--distributed'];
+function reproduce({ spec, config }: Target, { repeated }: Tools): string {
+  const words = [shortPath(spec), '--config', shortPath(config), '--distributed', ...repeated];
   return command('npx', 'lockstep', 'tlc', ...words);
 }

@@ -8,6 +8,7 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { distributedOutcome } from './distributed-outcome.ts';
+import { refuseFailedStart } from './java.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
 import type { TlcResult } from './outcome.ts';
 import { classPath, jvmArguments, progressOf, type TlcOptions } from './run.ts';
@@ -71,6 +72,7 @@ export async function runDistributed(options: DistributedOptions): Promise<TlcRe
   const run = new DistributedRun(options, folder);
   try {
     const exitCode = await run.end();
+    if (run.messages.length === 0) refuseFailedStart(run.lines.join('\n'), options.jar);
     return distributedOutcome({
       config: basename(options.config),
       module: basename(options.spec, '.tla'),

@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 
@@ -18,6 +18,7 @@ export const releaseUrl = `https://github.com/tlaplus/tlaplus/releases/download/
 const downloadMilliseconds = 60_000;
 
 export interface Jar {
+  /** Absolute, because Java runs in another folder. */
   readonly path: string;
   readonly hash: string;
   /** Present when this is not the release that results are compared with. */
@@ -53,8 +54,8 @@ export async function findJar(options: JarOptions = {}): Promise<Jar> {
 /** Where the downloaded jar is kept. */
 export function cachedJar(env: NodeJS.ProcessEnv = process.env): string {
   const cache = env.XDG_CACHE_HOME;
-  const folder = cache === undefined || cache === '' ? join(homedir(), '.cache') : cache;
-  return join(folder, 'lockstep', `tla2tools-${release}.jar`);
+  const folder = cache === undefined || cache === '' ? resolve(homedir(), '.cache') : cache;
+  return resolve(folder, 'lockstep', `tla2tools-${release}.jar`);
 }
 
 /** Downloads over HTTPS with a timeout. Rejects with the cause of a failure. */
@@ -70,9 +71,9 @@ async function namedJar(path: string, by: string): Promise<Jar> {
     throw new CommandError(exitCodes.noInput, `there is no file ${path} (named by ${by})`);
   }
   const hash = sha256(bytes);
-  if (hash === releaseHash) return { path, hash };
+  if (hash === releaseHash) return { path: resolve(path), hash };
   const warning = `${path} is not tla2tools ${release} (SHA-256 ${hash}); its counts may differ`;
-  return { path, hash, warning };
+  return { path: resolve(path), hash, warning };
 }
 
 async function downloadJar(path: string, download: JarOptions['download']): Promise<Jar> {

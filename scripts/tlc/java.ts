@@ -1,6 +1,6 @@
 /** Finds a working Java: `--java`, JAVA_HOME, or the PATH. */
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 
@@ -12,15 +12,27 @@ export interface JavaOptions {
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** The command that starts Java. Throws CommandError if it cannot be started. */
+/** The command that starts Java from any folder. Throws CommandError if it cannot be started. */
 export function findJava({ java, env = process.env }: JavaOptions = {}): string {
   const candidates = java === undefined ? fromEnvironment(env) : [java];
-  for (const candidate of candidates) if (runs(candidate, env)) return candidate;
+  for (const candidate of candidates)
+    if (runs(candidate, env))
+      return basename(candidate) === candidate ? candidate : resolve(candidate);
   throw new CommandError(
     exitCodes.unavailable,
     `Java was not found: ${candidates.join(' and ')} cannot be run, so TLC was not run`,
     'Install a Java runtime (11 or later), or name one with --java or JAVA_HOME.',
   );
+}
+
+const startFailure =
+  /^(?:Error: (?:Could not (?:find or load main class|create the Java)|LinkageError|A JNI error|Unable to initialize main class)|Error occurred during initialization of ).*(?:\n.+)?/m;
+
+/** Throws CommandError if this output of a failed run shows that Java never reached the program in the jar. */
+export function refuseFailedStart(output: string, jar: string): void {
+  const [cause] = startFailure.exec(output) ?? [];
+  if (cause === undefined) return;
+  throw new CommandError(exitCodes.unavailable, `Java could not start ${jar}`, cause);
 }
 
 function fromEnvironment(env: NodeJS.ProcessEnv): readonly string[] {

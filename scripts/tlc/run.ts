@@ -11,6 +11,7 @@ import { basename, delimiter, dirname, join } from 'node:path';
 import type { OnProgress } from '../../harness/conformance/result/result.ts';
 import { moduleFolders } from '../../harness/files.ts';
 import { library } from '../repository.ts';
+import { refuseFailedStart } from './java.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
 import { countsIn, outcomeOf, queueIn, type TlcResult } from './outcome.ts';
 
@@ -102,6 +103,7 @@ export async function runTlc(options: TlcOptions): Promise<TlcResult> {
   try {
     const exitCode = await runJava(options, folder, reader.push);
     reader.end();
+    if (messages.length === 0) refuseFailedStart(lines.join('\n'), options.jar);
     return outcomeOf({
       config: basename(options.config),
       module: basename(options.spec, '.tla'),

@@ -71,7 +71,7 @@ describe('check on a file without a .cfg', () => {
     expect(status).toBe(2);
     expect(stdout).toContain('[unknown]');
     expect(stdout).toContain('the limit of 10 states was reached');
-    expect(stdout).toContain('npx lockstep tlc Count.tla --distributed');
+    expect(stdout).toContain('npx lockstep tlc Count.tla --library lib --no-compare');
   });
 
   test('memory is that of the whole process', async () => {

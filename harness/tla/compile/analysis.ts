@@ -85,6 +85,11 @@ export const callsTlcGet = callsAnyOf(runQueries);
 /** Whether a second evaluation in the same states may give another value. */
 export const isUnrepeatable = callsAnyOf(new Set([...runQueries, ...random]));
 
+export const isRandom = callsAnyOf(new Set(random));
+
+/** Whether the expression mentions an infinite set of the standard modules. */
+export const mayBeInfinite = callsAnyOf(new Set(['Nat', 'Int', 'Real', 'Seq']));
+
 /** The called definition, or the one that overrides a constant, and the definitions passed as arguments. */
 function calledBy(expr: Expr): Definition[] {
   const args = 'args' in expr ? (expr.args as readonly Argument[]) : [];

@@ -8,10 +8,12 @@ import {
   type Statement,
   type Word,
 } from './ast.ts';
+import { isReentered } from './call-graph.ts';
 import { endsStep } from './labels.ts';
 import { bullets, conjunction, from, type Layout, rows, withCommas } from './layout.ts';
 import { calledRoutine } from './macros.ts';
 import type { Declared } from './names.ts';
+import type { Options } from './options.ts';
 import { type Assigned, Scope, type Update } from './scope.ts';
 
 export interface Action {
@@ -64,9 +66,10 @@ function withInner(segment: Segment): Segment[] {
   return [segment, ...segmentsInside(segment)];
 }
 
-export function isEndless(statement: Statement | undefined): boolean {
+/** The official translator drops the test `(TRUE)`, but still gives such a loop a program counter. */
+export function isEndless(statement: Statement | undefined, tests = ['TRUE', '( TRUE )']): boolean {
   return (
-    statement?.kind === 'while' && statement.value.map(({ text }) => text).join(' ') === 'TRUE'
+    statement?.kind === 'while' && tests.includes(statement.value.map(({ text }) => text).join(' '))
   );
 }
 
@@ -74,11 +77,19 @@ export class ActionWriter {
   private readonly scope: Scope;
   private readonly routine: Routine;
   private readonly pc: Declared | undefined;
+  /** What a tail call restores. An outer call of a recursive procedure goes on to read its parameters. */
+  private readonly restoredByTailCall: readonly Binding[];
 
-  constructor(scope: Scope, routine: Routine, hasPc: boolean) {
+  constructor(
+    scope: Scope,
+    routine: Routine,
+    { hasPc, keepsParameters }: Options & { hasPc: boolean },
+  ) {
     this.scope = scope;
     this.routine = routine;
     this.pc = hasPc ? scope.names.variable('pc') : undefined;
+    const hasOuterCall = !keepsParameters && isReentered(routine, scope.names.procedures);
+    this.restoredByTailCall = [...routine.variables, ...(hasOuterCall ? routine.parameters : [])];
   }
 
   actions(): Action[] {
@@ -261,7 +272,7 @@ export class ActionWriter {
           ['\\o ', below],
         ]),
       });
-      if (isTail) updates.push(...this.restored(routine.variables));
+      if (isTail) updates.push(...this.restored(this.restoredByTailCall));
     }
     const inCallee = new Scope(names, callee, scope.self);
     const passing = scope.assign(updates, assigned, at);

@@ -1,6 +1,6 @@
 /**
  * Finds a module's PlusCal algorithm and its translation, by the markers that the official translator uses. A mention
- * in prose does not count: a name and the start of a body must follow.
+ * in prose does not count: a name and the start of a body must follow. Nor does one after `\*`.
  */
 import { checksum } from './checksum.ts';
 import { tokensIn } from './tokens.ts';
@@ -12,17 +12,14 @@ export interface Algorithm {
   readonly line: number;
   /** The offset of its two dashes. */
   readonly start: number;
-  /** The text from its name on. */
-  readonly text: string;
   readonly translation?: Translation;
 }
 
 export interface Translation {
   /** The line of `BEGIN TRANSLATION`, from 1. */
   readonly line: number;
-  /** The checksums that the translator recorded. Old translators recorded none. */
-  readonly ofAlgorithm?: string;
-  readonly ofTranslation?: string;
+  /** The options of the command line that it records. */
+  readonly flags: readonly string[];
   /** The text between the markers. */
   readonly text: string;
   /** Whether the translation differs from what the translator wrote. */
@@ -46,10 +43,17 @@ const bodies = [
 const headMax = 2000;
 const marksMax = 100;
 
+/** One before the module counts only if there is no other. */
 export function findAlgorithm(text: string): Algorithm | undefined {
+  return algorithmFrom(text, text.search(/-{4} *MODULE\b/)) ?? algorithmFrom(text, 0);
+}
+
+function algorithmFrom(text: string, from: number): Algorithm | undefined {
   let marks = 0;
   for (const { index } of text.matchAll(mark)) {
     if (++marks > marksMax) return undefined;
+    const before = text.slice(text.lastIndexOf('\n', index) + 1, index);
+    if (index < from || before.includes('\\*')) continue;
     const words = tokensIn(text.slice(index + 2, index + headMax));
     const isFair = words[0]?.text === 'fair';
     const [first, name, body] = words.slice(isFair ? 1 : 0);
@@ -62,7 +66,6 @@ export function findAlgorithm(text: string): Algorithm | undefined {
       isFair,
       start: index,
       line: text.slice(0, index).split(/\r\n|\r|\n/).length,
-      text: text.slice(index + 2 + name.start),
       ...(translation === undefined ? {} : { translation }),
     };
   }
@@ -72,28 +75,30 @@ export function findAlgorithm(text: string): Algorithm | undefined {
 const begin = /\bBEGIN\s+TRANSLATION\b/;
 const end = /\bEND\s+TRANSLATION\b/;
 
-/** The indices of the lines around the translation, or -1. */
+/** Starts the line in which a translation records the options of the command line. */
+export const flagsComment = '\\* Translated with: ';
+
+/** The indices of the lines around the translation, or -1. A marker that starts its comment wins over one in a sentence. */
 export function markersIn(lines: readonly string[]): Record<'first' | 'last', number> {
-  const first = lines.findIndex((line) => begin.test(line));
+  const plain = lines.findIndex((line) => /^\W*BEGIN\s+TRANSLATION\b/.test(line));
+  const first = plain >= 0 ? plain : lines.findIndex((line) => begin.test(line));
   const last = lines.findIndex((line, i) => i > first && end.test(line));
   return { first, last };
 }
 
-/** Also returns `undefined` if there is nothing between the markers. */
+/** Also returns `undefined` if there are only comments between the markers. */
 function translationIn(lines: readonly string[]): Translation | undefined {
   const { first, last } = markersIn(lines);
   if (first < 0 || last < 0) return undefined;
   const between = lines.slice(first + 1, last);
-  if (between.every((line) => line.trim() === '')) return undefined;
-  const noted = (of: string): string | undefined =>
-    new RegExp(`ch(?:ec)?ksum\\(${of}\\)\\s*=\\s*"([0-9a-f]+)"`, 'i').exec(lines[first] ?? '')?.[1];
-  const ofAlgorithm = noted('p(?:lus)?cal');
-  const ofTranslation = noted('tla\\+?');
+  const text = between.join('\n');
+  if (tokensIn(text).length === 0) return undefined;
+  const sum = /ch(?:ec)?ksum\(tla\+?\)\s*=\s*"([0-9a-f]+)"/i.exec(lines[first] ?? '')?.[1];
+  const recorded = between.find((line) => line.startsWith(flagsComment));
   return {
     line: first + 1,
-    text: between.join('\n'),
-    ...(ofAlgorithm === undefined ? {} : { ofAlgorithm }),
-    ...(ofTranslation === undefined ? {} : { ofTranslation }),
-    isEdited: ofTranslation !== undefined && checksum(between.join('')) !== ofTranslation,
+    text,
+    flags: recorded?.slice(flagsComment.length).match(/\S+/g) ?? [],
+    isEdited: sum !== undefined && checksum(between.join('')) !== sum,
   };
 }

@@ -1,4 +1,5 @@
 /** The syntax tree of a PlusCal algorithm. Expressions stay lists of tokens, because the translation keeps their text. */
+import { inAscii } from './tokens.ts';
 
 /** A token with its position in the module, from 1. */
 export interface Word {
@@ -101,7 +102,7 @@ export function statementsIn(block: Block, into: Statement[] = []): Statement[] 
 /** Whether the word at this index names a record field, and so is neither a variable nor a parameter. */
 export function isField(expression: Expression, index: number): boolean {
   const before = expression[index - 1]?.text;
-  const after = expression[index + 1]?.text;
+  const after = inAscii(expression[index + 1]?.text ?? '');
   return (
     before === '.' || ((before === '[' || before === ',') && (after === ':' || after === '|->'))
   );

@@ -1,6 +1,6 @@
 /** Reads the tokens of an algorithm, and finds where each TLA+ expression ends. The TLA+ parser checks them later. */
 import { type Expression, PlusCalError, type Word } from './ast.ts';
-import { afterComment, keywords, tokensIn } from './tokens.ts';
+import { afterComment, inAscii, keywords, tokensIn } from './tokens.ts';
 
 const brackets: ReadonlyMap<string, string> = new Map([
   ['(', ')'],
@@ -9,7 +9,7 @@ const brackets: ReadonlyMap<string, string> = new Map([
   ['<<', '>>'],
 ]);
 const closers: ReadonlySet<string> = new Set(brackets.values());
-const quantifiers = new Set(['\\A', '\\E', '\\AA', '\\EE', '\\forall', '\\exists', '∀', '∃']);
+const quantifiers = new Set(['\\A', '\\E', '\\AA', '\\EE', '\\forall', '\\exists']);
 
 export class Cursor {
   /** The end of the comment. Its text is empty. */
@@ -81,10 +81,10 @@ export class Cursor {
     const open: Word[] = [];
     let binders = 0;
     for (; !this.sees('', ';', ':='); this.index++) {
-      const { text } = this.peek();
+      const text = inAscii(this.peek().text);
       if (brackets.has(text)) open.push(this.peek());
       else if (closers.has(text)) {
-        if (brackets.get(open.at(-1)?.text ?? '') !== text) break;
+        if (brackets.get(inAscii(open.at(-1)?.text ?? '')) !== text) break;
         open.pop();
       } else if (open.length > 0) continue;
       else if (quantifiers.has(text)) binders++;

@@ -8,6 +8,7 @@ import {
   type Routine,
   statementsIn,
 } from './ast.ts';
+import { calleesOf, reachedFrom } from './call-graph.ts';
 import {
   bullets,
   conjunction,
@@ -46,7 +47,7 @@ export class DefinitionWriter {
     this.processes = routines.filter((each): each is Process => each.id !== undefined);
     const all = routines.flatMap(({ body }) => statementsIn(body));
     const endless = routines.filter(
-      ({ kind, body }) => kind !== 'procedure' && isEndless(body[0]) && body.length === 1,
+      ({ kind, body }) => kind !== 'procedure' && isEndless(body[0], ['TRUE']) && body.length === 1,
     );
     this.hasPc =
       jumps.length > 0 ||
@@ -80,7 +81,7 @@ export class DefinitionWriter {
       ],
     ]);
     const actions = program.routines.map((each) =>
-      new ActionWriter(this.scopeOf(each), each, this.hasPc).actions(),
+      new ActionWriter(this.scopeOf(each), each, { ...this.options, hasPc: this.hasPc }).actions(),
     );
     const paragraphs = [
       ...this.declarations(),
@@ -228,14 +229,9 @@ export class DefinitionWriter {
   /** The procedures that it calls itself, and then those that each of these may reach. */
   private calledBy(process: Process): ReadonlySet<Routine> {
     const { procedures } = this.names;
-    const direct = ({ body }: Routine): Routine[] =>
-      statementsIn(body).flatMap((each) =>
-        each.kind === 'call' ? (procedures.get(each.name.text) ?? []) : [],
-      );
-    const all = new Set(direct(process));
+    const all = new Set(calleesOf(statementsIn(process.body), procedures));
     for (const first of [...all]) {
-      const reached = new Set([first]);
-      for (const each of reached) for (const callee of direct(each)) reached.add(callee);
+      const reached = reachedFrom([first], procedures);
       for (const each of procedures.values()) if (reached.has(each)) all.add(each);
     }
     return all;

@@ -1,42 +1,48 @@
 /**
- * Parses a module whose algorithm has no translation as if it had one. All positions refer to the file as it is, so an
- * error in the translation names its line in the algorithm.
+ * Parses a module whose algorithm has no translation, or a stale one, as if it had a current one. All positions refer
+ * to the file as it is, so an error in the translation names its line in the algorithm.
  */
 import { DiagnosticError } from '../diagnostic.ts';
 import type { Module, Span } from '../syntax/ast.ts';
 import { type ParseResult, parse } from '../syntax/parse.ts';
 import { Source } from '../syntax/source.ts';
-import { findAlgorithm } from './algorithm.ts';
+import { type Algorithm, findAlgorithm } from './algorithm.ts';
 import type { Word } from './ast.ts';
+import { type StaleTranslation, staleness } from './stale.ts';
 import { spanOf, type Translated, translateModule } from './translate.ts';
 
 export interface ParsedFile extends ParseResult {
   readonly translated?: Translated;
+  readonly stale?: StaleTranslation | undefined;
 }
 
 export function parseWithPlusCal(text: string, file: string): ParsedFile {
   const plain = parse(text, file);
   const [module] = plain.modules;
-  if (module === undefined || !needsTranslation(module, text)) return plain;
+  const algorithm = findAlgorithm(text);
+  if (module === undefined || algorithm === undefined || isComment(algorithm, module)) return plain;
+  const { translation } = algorithm;
+  const stale =
+    translation && plain.diagnostics.length === 0
+      ? staleness(module, text, translation)
+      : undefined;
+  if (translation !== undefined && stale === undefined) return plain;
   try {
-    const translated = translateModule(text, file);
+    const translated = translateModule(text, file, translation?.flags);
     const parsed = parse(translated.text, file);
     replaceSpans(parsed, relocation(translated, file));
-    return { ...parsed, translated };
+    return { ...parsed, translated, stale };
   } catch (error) {
     if (!(error instanceof DiagnosticError)) throw error;
-    return { modules: [], diagnostics: error.diagnostics, ignored: [] };
+    return { modules: [], diagnostics: error.diagnostics, ignored: [], stale };
   }
 }
 
-/** An algorithm is only a comment if it is outside the module, after `\*`, or beside a behaviour written in TLA+. */
-function needsTranslation({ span, units }: Module, text: string): boolean {
-  const algorithm = findAlgorithm(text);
-  if (algorithm === undefined || algorithm.translation !== undefined) return false;
-  const { line, start } = algorithm;
-  if (line < span.line || line > span.endLine) return false;
-  if (text.slice(text.lastIndexOf('\n', start) + 1, start).includes('\\*')) return false;
-  return !units.some(
+/** An algorithm is only a comment if it has no translation, and is outside the module or beside a behaviour written in TLA+. */
+function isComment({ line, translation }: Algorithm, { span, units }: Module): boolean {
+  if (translation !== undefined) return false;
+  if (line < span.line || line > span.endLine) return true;
+  return units.some(
     (unit) =>
       unit.kind === 'variables' ||
       (unit.kind === 'operator' && ['Init', 'Next', 'Spec'].includes(unit.name.name)),

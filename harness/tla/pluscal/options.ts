@@ -9,6 +9,8 @@ export interface Options {
   lineWidth: number;
   writesConfig: boolean;
   hasDoneDisjunct: boolean;
+  /** For comparisons with `pcal.trans`: repeat its fault, that a tail call never restores the caller's parameters. */
+  keepsParameters?: boolean;
 }
 
 const switches: Readonly<Record<string, Partial<Options>>> = {

@@ -32,7 +32,7 @@ export class Parser {
 
   program(): Program {
     const { input } = this;
-    const isFair = input.accept('fair');
+    let isFair = input.accept('fair');
     input.expect('algorithm');
     const at = input.take();
     this.hasBraces = input.accept('{');
@@ -40,6 +40,8 @@ export class Parser {
     const definitions = input.accept('define') ? this.definitions() : [];
     const routines: Routine[] = [];
     while (input.sees('macro', 'procedure')) routines.push(this.callable());
+    // Version 1.5 of the language put `fair` before the body.
+    if (['{', 'begin'].includes(input.peek(1).text) && input.accept('fair')) isFair = true;
     if (input.sees('fair', 'process')) {
       while (input.sees('fair', 'process')) routines.push(this.process());
       this.close('algorithm');

@@ -2,6 +2,7 @@
 import { type Expression, isField, PlusCalError, type Routine, type Word } from './ast.ts';
 import { conjunction, type Layout, list, textOf, withCommas } from './layout.ts';
 import type { Declared, Names } from './names.ts';
+import { inAscii } from './tokens.ts';
 
 /** The variables that the current step has assigned so far. */
 export type Assigned = Set<Declared>;
@@ -33,7 +34,8 @@ export class Scope {
       const variable = isField(words, i) ? undefined : this.names.variable(text, this.routine);
       if (variable === undefined) return text;
       // The algorithm's own text gives pc and stack their subscripts.
-      return this.isControl(variable) ? text : this.read(variable, assigned);
+      if (!this.isControl(variable)) return this.read(variable, assigned);
+      return assigned?.has(variable) ? `${text}'` : text;
     });
     return { words, parts };
   }
@@ -99,7 +101,7 @@ export function operand(value: Layout): Layout {
 
 /** Operators that bind no tighter than `=`, and the constructs that take in everything after them. */
 const weak =
-  /[=#∧∨⇒≡≠∈∉⊆≤≥]|<(?!:)|(?<!:)>|\/\\|\\\/|\\(?:in|notin|subseteq|land|lor|equiv|leq|geq)\b/;
+  /[=#∧∨⇒≡≠∈∉⊆≤≥⟹⇔⟺⊂⊃⊇≺≻⪯⪰]|<(?!:)|(?<!:)>|\/\\|\\\/|\\(?:in|notin|subseteq|land|lor|equiv|leq|geq)\b/;
 const openEnded = /\b(?:IF|CASE|LET|CHOOSE)\b|\\[AE]\b|^\s*(?:\/\\|\\\/)/;
 
 /** Adds the parentheses that `x = a \/ b` needs, also where the official translator omits them. */
@@ -111,7 +113,7 @@ export function protect(value: Layout): Layout {
 /** The text, with `_` for each piece of a string or bracketed part. */
 function outsideBrackets(value: Layout): string {
   let depth = 0;
-  return textOf(value).replace(
+  return inAscii(textOf(value)).replace(
     /("(?:[^"\\]|\\.)*")|(<<|[([{])|(>>|[)\]}])|./g,
     (piece, string, opens, closes) => {
       depth += (opens ? 1 : 0) - (closes ? 1 : 0);

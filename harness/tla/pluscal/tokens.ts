@@ -12,6 +12,22 @@ export const keywords: ReadonlySet<string> = new Set(
   procedure process return skip then variable variables when while with`.split(/\s+/),
 );
 
+const symbols: Readonly<Record<string, string>> = {
+  '⟨': '<<',
+  '〈': '<<',
+  '⟩': '>>',
+  '〉': '>>',
+  '↦': '|->',
+  '⟼': '|->',
+  '∀': '\\A',
+  '∃': '\\E',
+};
+
+/** Replaces the Unicode symbols that decide the structure of an expression. */
+export function inAscii(text: string): string {
+  return text.replace(/\P{ASCII}/gu, (symbol) => symbols[symbol] ?? symbol);
+}
+
 const token =
   /\s+|\\\*[^\n]*|(\w*[A-Za-z_]\w*)|(\d+)|"((?:[^"\\\n]|\\.)*)"|(\(\*|\*\)|\\[A-Za-z]+|\\[/*]|\/\\|<<|>>|:=|::=|==|\|->|\|\||\.\.|=>|<=|>=|=<(?!<)|:>|<:|->|<-|.)/gsy;
 

@@ -5,13 +5,13 @@
 import { DiagnosticError } from '../diagnostic.ts';
 import type { Span } from '../syntax/ast.ts';
 import { expandTabs } from '../syntax/mask.ts';
-import { findAlgorithm, markersIn } from './algorithm.ts';
+import { findAlgorithm, flagsComment, markersIn } from './algorithm.ts';
 import { PlusCalError, type Statement, type Word } from './ast.ts';
 import { checksum } from './checksum.ts';
 import { Cursor } from './cursor.ts';
 import { DefinitionWriter } from './definitions.ts';
 import { completeLabels } from './labels.ts';
-import { type Line, print } from './layout.ts';
+import { type Line, print, rows } from './layout.ts';
 import { expandMacros } from './macros.ts';
 import { type Options, readOptions } from './options.ts';
 import { Parser } from './parser.ts';
@@ -34,9 +34,10 @@ export function translateModule(
   text: string,
   file: string,
   flags: readonly string[] = [],
+  overrides: Partial<Options> = {},
 ): Translated {
   try {
-    return translate(text.split(/\r\n|\r|\n/), flags);
+    return translate(text.split(/\r\n|\r|\n/), flags, overrides);
   } catch (error) {
     if (!(error instanceof PlusCalError)) throw error;
     throw new DiagnosticError([
@@ -51,17 +52,23 @@ export function spanOf({ text, line, column }: Word, file: string): Span {
 
 const lineStart = (line: number): Word => ({ text: '', line, column: 1 });
 
-function translate(source: readonly string[], flags: readonly string[]): Translated {
+function translate(
+  source: readonly string[],
+  flags: readonly string[],
+  overrides: Partial<Options>,
+): Translated {
   const text = expandTabs(source.join('\n'));
   // Without a well-formed heading, the parser says what is wrong with it.
   const start = findAlgorithm(text)?.start ?? text.search(/--(fair\s+)?algorithm\b/);
   if (start < 0) throw new PlusCalError('the module has no "--algorithm"', lineStart(1));
-  const options = optionsOf(text, flags);
+  const options = { ...optionsOf(text, flags), ...overrides };
   const input = new Cursor(text, start + 2);
   const program = expandMacros(new Parser(input).program());
   const addedLabels = completeLabels(program, options);
   const writer = new DefinitionWriter(program, options);
-  const body = print(writer.all(), options.lineWidth);
+  const shaping = flags.filter((flag) => !/^-(nocfg|unixEOL|debug)$/.test(flag));
+  const record = shaping.length === 0 ? [] : [flagsComment + shaping.join(' ')];
+  const body = print(rows([...record, writer.all()]), options.lineWidth);
   // The algorithm's checksum is one of the official translator's own syntax tree. `\in STRING` tells TLC to skip it.
   const sums = `chksum(pcal) \\in STRING /\\ chksum(tla) = "${checksum(body.map((line) => line.text).join(''))}"`;
   const marker = (words: string): Line => ({ text: `\\* ${words}`, origins: [] });

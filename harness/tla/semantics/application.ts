@@ -110,6 +110,8 @@ const definingModules: Readonly<Record<string, string>> = {
 function hintFor(name: string, context: Context): string | undefined {
   const definingModule = definingModules[name];
   if (definingModule !== undefined) return `EXTENDS ${definingModule} defines it`;
+  if (name === 'self')
+    return 'PlusCal defines self only in a set of processes: write `p \\in {1}` for `p = 1`';
   const candidates = nearest(name, context.scope.names());
   return candidates.length === 0 ? undefined : `did you mean ${candidates.join(' or ')}?`;
 }

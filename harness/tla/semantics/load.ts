@@ -4,10 +4,13 @@ import { communityLibrary } from '../modules/community-library.ts';
 import type { NativeModule } from '../modules/native.ts';
 import { proofLibrary } from '../modules/proof-library.ts';
 import { nativeModules } from '../modules/standard.ts';
+import { findAlgorithm } from '../pluscal/algorithm.ts';
 import { type ParsedFile, parseWithPlusCal } from '../pluscal/in-memory.ts';
+import type { StaleTranslation } from '../pluscal/stale.ts';
 import type { Translated } from '../pluscal/translate.ts';
 import type { FileResolver } from '../resolver.ts';
 import type { Identifier, Module, Span, Unit } from '../syntax/ast.ts';
+import { parse } from '../syntax/parse.ts';
 import type { ModuleSource } from './module-source.ts';
 
 export interface LoadedModules {
@@ -17,11 +20,16 @@ export interface LoadedModules {
   readonly texts: ReadonlyMap<string, string>;
   /** The files whose PlusCal algorithm was translated in memory. */
   readonly translations: ReadonlyMap<string, Translated>;
+  readonly stale: readonly StaleTranslation[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
 /** Reads the specification at `path`. Nothing is thrown for bad text or missing files; see `diagnostics`. */
-export function loadModules(path: string, resolver: FileResolver): LoadedModules {
+export function loadModules(
+  path: string,
+  resolver: FileResolver,
+  keepsTranslation = false,
+): LoadedModules {
   const modules = new Map<string, Module>();
   const natives = new Map<string, NativeModule>(nativeModules);
   const texts = new Map<string, string>();
@@ -37,7 +45,7 @@ export function loadModules(path: string, resolver: FileResolver): LoadedModules
       return undefined;
     }
     texts.set(file, text);
-    const parsed = parseOnce(text, file);
+    const parsed = parseOnce(text, file, keepsTranslation);
     files.set(file, parsed);
     if (parsed.translated !== undefined) translations.set(file, parsed.translated);
     diagnostics.push(...parsed.diagnostics);
@@ -82,7 +90,8 @@ export function loadModules(path: string, resolver: FileResolver): LoadedModules
     const module = read(file, name.span, builtIn);
     if (module?.name === name.name) modules.set(name.name, module);
   }
-  return { root, source: { modules, natives }, texts, translations, diagnostics };
+  const stale = [...files.values()].flatMap((file) => file.stale ?? []);
+  return { root, source: { modules, natives }, texts, translations, stale, diagnostics };
 }
 
 /** The translations whose definitions the root module has under their own names. */
@@ -97,7 +106,8 @@ export function extendedTranslations({ root, source, translations }: LoadedModul
 const cache = new Map<string, { readonly text: string; readonly parsed: ParsedFile }>();
 const cacheMax = 64;
 
-function parseOnce(text: string, file: string): ParsedFile {
+function parseOnce(text: string, file: string, keepsTranslation: boolean): ParsedFile {
+  if (keepsTranslation && findAlgorithm(text) !== undefined) return parse(text, file);
   const known = cache.get(file);
   if (known?.text === text) return known.parsed;
   const parsed = parseWithPlusCal(text, file);

@@ -28,12 +28,12 @@ export function engineAnswer({ spec, config, checkDeadlock }: CorpusRun): Answer
     checkDeadlock ? specification : { ...specification, checkDeadlock: false },
     { host: { ...specFiles, print: (text) => printed.push(text) }, statesMax: 100_000 },
   );
-  const { exitCode, distinct, generated, depth } = outcome;
+  const { distinct, generated, depth } = outcome;
   const violated = violatedName(outcome);
   const isLasso = outcome.violation?.kind === 'liveness';
   const trace = isLasso ? [] : traceOf(specification, outcome);
   return {
-    exitCode,
+    exitCode: exitCodeInTlc(outcome),
     distinct,
     generated,
     depth,
@@ -41,6 +41,11 @@ export function engineAnswer({ spec, config, checkDeadlock }: CorpusRun): Answer
     ...(trace.length === 0 ? {} : { trace }),
     ...(printed.length === 0 ? {} : { printed: dense(printed.join('\n')) }),
   };
+}
+
+/** TLC accepts a specification without an initial state, which the engine calls vacuous. */
+export function exitCodeInTlc({ verdict, distinct, exitCode }: CheckOutcome): number {
+  return verdict === 'vacuous' && distinct === 0 ? 0 : exitCode;
 }
 
 export function dense(text: string): string {

@@ -12,6 +12,7 @@ import {
 import { useVocabulary } from '../../../harness/tla/values/intern.ts';
 import { show } from '../../../harness/tla/values/print.ts';
 import type { Value } from '../../../harness/tla/values/value.ts';
+import { exitCodeInTlc } from '../corpus/engine-answer.ts';
 import type { Answer, Files } from './tlc.ts';
 import { observe } from './workers.ts';
 
@@ -94,13 +95,13 @@ export function run(files: Files): Run {
     };
   }
   const outcome = check(spec, limits);
-  const { exitCode, distinct, generated, depth, violation, trace } = outcome;
+  const { distinct, generated, depth, violation, trace } = outcome;
   const text = [
     violation?.message ?? outcome.verdict,
     ...trace.map(({ state }) => state.map(show).join(' | ')),
   ].join('\n');
   return {
-    exit: exitCode,
+    exit: exitCodeInTlc(outcome),
     distinct,
     generated,
     depth,

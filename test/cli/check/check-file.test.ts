@@ -159,17 +159,23 @@ describe('PlusCal', () => {
     expect(await json('Bare', { inv: ['coins < 5'] })).toMatchObject({ exitCode: 12 });
   });
 
-  test('that changed since its translation, and a translation that did, are said', async () => {
+  test('with a translation that was changed by hand passes only with --keep-translation', async () => {
     const { status, stdout } = await pluscal('Old', ...translation);
-    expect(status).toBe(0);
-    expect(stdout).toContain(
-      'the translation of the PlusCal algorithm pay (Old.tla:3) was changed',
+    expect(status).toBe(2);
+    expect(stdout).toMatch(/translation at Old.tla:6 was changed by hand.*--keep-translation/);
+    expect(await json('Old', { keepTranslation: true })).toMatchObject({ verdict: 'ok' });
+  });
+
+  test('with a placeholder is translated in memory, or else is vacuous', async () => {
+    await pluscal(
+      'Held',
+      '\\* BEGIN TRANSLATION',
+      '(* later *)',
+      '\\* END TRANSLATION',
+      'ASSUME TRUE',
     );
-    expect(stdout).not.toContain('since');
-    const later = translation.map((line) => line.replace("' = 5", "' = 6"));
-    expect((await pluscal('Later', ...later)).stdout).toContain(
-      'since it was translated: the translation lacks 5',
-    );
+    expect(await json('Held', { inv: ['coins < 5'] })).toMatchObject({ exitCode: 12 });
+    expect(await json('Held', { keepTranslation: true })).toMatchObject({ verdict: 'vacuous' });
   });
 });
 
@@ -274,6 +280,7 @@ test('every flag that decides what is found or written is in the line that shows
     simulate: true,
     continue: true,
     unsound: true,
+    keepTranslation: true,
     coverage: true,
     dumpTrace: 't.json',
     dumpGraph: 'g.dot',

@@ -1,5 +1,6 @@
 /** Invariants on the command line: `--inductive`, and TLC's `-inv` and `-invlevel`. */
 import { expect, test } from 'vitest';
+import type { CheckOptions, CheckOutcome } from '../../../harness/tla/check.ts';
 import { checkInductive } from '../../../harness/tla/induction.ts';
 import type { OutcomeJson } from '../../../harness/tla/trace/outcome-json.ts';
 import { root } from '../../../scripts/repository.ts';
@@ -46,4 +47,51 @@ Inv == ENABLED Next`;
   });
   expect(ours).toBe(plain);
   expect(ours).toMatch(/^ok 27 /);
+});
+
+function induction(invariant: string, options: CheckOptions = {}): CheckOutcome {
+  const body = String.raw`EXTENDS Integers, Sequences, TLC VARIABLES n, log, k
+Init == n = 1 /\ log = <<1>> /\ k = 1  Next == UNCHANGED <<n, log, k>>
+Logs == log \in {<<>>, <<1>>, <<2>>}  One == n = 1
+Inv == ${invariant}`;
+  const spec = load(body, 'INIT Init NEXT Next INVARIANT Inv One');
+  return checkInductive(spec, { invariant: 'Inv', implied: [] }, options);
+}
+
+test.each([
+  [['Logs', '(log = <<>> \\/ Head(log) = 1)', 'n \\in 0..1', 'k = n'], 4],
+  [['n \\in Nat', 'n < 3', 'Logs', 'k \\in Int', 'k > -1', 'n >= k'], 18],
+  [['log \\in Seq(Nat)', 'Logs', 'k \\in 0..n', 'n \\in 0..1'], 9],
+  [['(n = 0 \\/ n = 1)', 'k <= n', 'Logs', 'k \\in 0..5'], 9],
+])('every rotation of the conjuncts %j has %i states', (conjuncts, distinct) => {
+  for (const i of conjuncts.keys()) {
+    const rotated = [...conjuncts.slice(i), ...conjuncts.slice(0, i)];
+    expect(induction(rotated.join(' /\\ '))).toMatchObject({ verdict: 'ok', distinct });
+  }
+});
+
+test('a conjunct may rely on the ones before it, and is an error without them', () => {
+  const guarded = (guard: string): CheckOutcome =>
+    induction(String.raw`Logs /\ n \in 1..2 /\ k \in 1..2 /\ ${guard} /\ Head(log) = 1`);
+  expect(guarded('Len(log) = n * k')).toMatchObject({ verdict: 'ok', distinct: 1 });
+  expect(guarded('TRUE').violation?.kind).toBe('evaluation');
+});
+
+test('a false conjunct prunes the ranges of the other variables', () => {
+  let evaluations = 0;
+  const outcome = induction(
+    String.raw`k \in 1..500 /\ Logs /\ n \in 1..500 /\ Print(n, n < 2) /\ k <= n`,
+    {
+      host: { print: () => void evaluations++ },
+    },
+  );
+  expect(outcome).toMatchObject({ verdict: 'ok', distinct: 3 });
+  expect(evaluations).toBeLessThan(2000);
+});
+
+test('a remark names an invariant of the configuration that is not implied', () => {
+  const remarks = (range: string): unknown =>
+    induction(String.raw`Logs /\ k = 1 /\ n \in ${range}`).remarks?.join();
+  expect(remarks('1..2')).toContain('Inv does not imply One');
+  expect(remarks('{1}')).not.toContain('not imply');
 });

@@ -18,6 +18,8 @@ beforeAll(() => loadGrammar(grammarFiles));
 /** TLC has no counts where an initial state breaks an invariant, and of a failed evaluation only the exit code is kept. */
 function expected({ kind, distinct, generated, depth, name, traceLength }: Recorded): object {
   if (isError(kind)) return { kind };
+  // TLC accepts a specification without an initial state, which the engine calls vacuous.
+  if (kind === 'ok' && distinct === 0) return { kind: 'exit 3', distinct, generated, depth };
   if (distinct === undefined) return { kind, name };
   const named = kind === 'safety' || kind === 'property';
   return { kind, distinct, generated, depth, name: named ? name : '', traceLength };

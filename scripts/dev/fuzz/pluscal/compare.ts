@@ -1,8 +1,8 @@
 /** Compares our translation of an algorithm with that of `pcal.trans`: the text but for white space, and its parse. */
 import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
 import { findAlgorithm } from '../../../../harness/tla/pluscal/algorithm.ts';
+import { operandsOf } from '../../../../harness/tla/pluscal/normal-form.ts';
 import { translateModule } from '../../../../harness/tla/pluscal/translate.ts';
-import type { Expression } from '../../../../harness/tla/syntax/ast.ts';
 import { parse } from '../../../../harness/tla/syntax/parse.ts';
 import type { Answer } from '../tlc.ts';
 
@@ -14,7 +14,9 @@ export interface Comparison {
 export function compareTranslations(text: string, theirs: Answer): Comparison {
   let ours: string;
   try {
-    ours = translationOf(translateModule(text, 'Algorithm.tla').text);
+    ours = translationOf(
+      translateModule(text, 'Algorithm.tla', [], { keepsParameters: true }).text,
+    );
   } catch (error) {
     if (!(error instanceof DiagnosticError)) throw error;
     if ('error' in theirs) return { kind: 'both refuse' };
@@ -55,16 +57,8 @@ function treeOf(translation: string): string | undefined {
   const { modules, diagnostics } = parse(`---- MODULE T ----\n${translation}\n====`, 'T.tla');
   if (diagnostics.length > 0) return undefined;
   return JSON.stringify(modules, (key, value) => {
-    const conjuncts = value?.kind === undefined ? [] : conjunctsOf(value);
+    const conjuncts = value?.kind === undefined ? [] : operandsOf(value, 'and');
     if (conjuncts.length > 1) return conjuncts;
     return key === 'span' ? undefined : value;
   });
-}
-
-/** Line breaks may group the same conjuncts differently. */
-function conjunctsOf(node: Expression): readonly Expression[] {
-  if (node.kind === 'and') return node.items.flatMap(conjunctsOf);
-  return node.kind === 'apply' && node.name === '/\\'
-    ? (node.args as readonly Expression[]).flatMap(conjunctsOf)
-    : [node];
 }

@@ -20,7 +20,7 @@ OfNothing == First(1 = 2, 3)
 
 test.each([
   ['ACTION_CONSTRAINT OfStep', 0],
-  ['CONSTRAINT OfState', 0],
+  ['CONSTRAINT OfState', 3],
   ['INVARIANT OfState', 12],
   ['INVARIANT OfNothing', 151],
 ])('a variable in an unused argument makes a formula non-constant: %s', (line, exitCode) => {

@@ -125,7 +125,7 @@ describe('a next-state relation without any instance is an error', () => {
   it('which comes up with the first step only', () => {
     const spec = (init: string) =>
       `${frame.replace(/Init == .*/, init)}Next == \\E i \\in {} : x' = i\nInv == x # 0`;
-    expect(run(spec('Init == x = 0 /\\ x = 1'), behaviour).exitCode).toBe(0);
+    expect(run(spec('Init == x = 0 /\\ x = 1'), behaviour).verdict).toBe('vacuous');
     expect(run(spec('Init == x = 0'), `${behaviour}\nINVARIANT Inv`).exitCode).toBe(12);
   });
 

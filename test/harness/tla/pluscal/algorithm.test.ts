@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { findAlgorithm } from '../../../../harness/tla/pluscal/algorithm.ts';
 import { checksum } from '../../../../harness/tla/pluscal/checksum.ts';
-import { driftOf } from '../../../../harness/tla/pluscal/drift.ts';
 
 const module = (...lines: string[]) => ['---- MODULE Samovar ----', ...lines, '===='].join('\n');
 
@@ -57,100 +56,5 @@ describe('a translation', () => {
     ).toMatchObject({ isEdited: false });
     expect(found(...signed.map((line) => line.replace('heat', 'cold')))?.isEdited).toBe(true);
     expect(checksum('123456789')).toBe('cbf43926');
-  });
-});
-
-const kettle = `boil
-variables heat = 1, cups = {1, 2};
-define
-  Hot == heat > 90
-end define;
-macro wait(n) begin await heat > n; end macro;
-fair process cook \\in 1..2
-variables cup = 0;
-begin
-  Warm:
-    while heat < 95 do
-      heat := heat + 5;
-    end while;
-    wait(90);
-  Pour: with c \\in cups do cup := c || cups := cups \\ {c}; end with;
-    if self = 1 then print "tea"; else assert Hot; end if;
-end process;
-end algorithm; if you wonder, assert nothing`;
-
-const written = `VARIABLES heat, cups, pc
-(* define statement *)
-Hot == heat > 90
-VARIABLE cup
-vars == << heat, cups, pc, cup >>
-ProcSet == (1..2)
-Init == /\\ heat = 1
-        /\\ cups = {1, 2}
-        /\\ cup = [self \\in 1..2 |-> 0]
-        /\\ pc = [self \\in ProcSet |-> "Warm"]
-Warm(self) == /\\ pc[self] = "Warm"
-              /\\ IF heat < 95
-                    THEN /\\ heat' = heat + 5
-                         /\\ pc' = [pc EXCEPT ![self] = "Warm"]
-                    ELSE /\\ heat > 90
-                         /\\ pc' = [pc EXCEPT ![self] = "Pour"]
-                         /\\ heat' = heat
-              /\\ UNCHANGED << cups, cup >>
-Pour(self) == /\\ pc[self] = "Pour"
-              /\\ \\E c \\in cups:
-                   /\\ cup' = [cup EXCEPT ![self] = c]
-                   /\\ cups' = cups \\ {c}
-              /\\ IF self = 1
-                    THEN /\\ PrintT("tea")
-                    ELSE /\\ Assert(Hot, "Failure of assertion at line 18, column 39.")
-              /\\ pc' = [pc EXCEPT ![self] = "Done"]
-              /\\ heat' = heat`;
-
-describe('an algorithm and its translation', () => {
-  test('belong together though the one has primes, processes and prose that the other has not', () => {
-    expect(driftOf(kettle, written)).toBeUndefined();
-  });
-
-  test.each([
-    ['heat + 5', 'heat + 6', 'heat + 6'],
-    ['heat < 95', 'heat <= 95', 'heat <= 95'],
-    ['heat > 90\n', 'heat > 80\n', 'Hot == heat > 80'],
-    ['cups = {1, 2}', 'cups = {1}', '{1}'],
-    ['cup := c', 'heat := c', 'c'],
-    ['assert Hot', 'assert ~Hot', '~Hot'],
-    ['\\in 1..2', '\\in 1..3', '1..3'],
-    ['"tea"', '"milk"', '"milk"'],
-  ])('do not after %j became %j', (before, after, text) => {
-    const drift = driftOf(kettle.replace(before, after), written);
-    expect(drift).toMatchObject({ where: 'algorithm', text });
-  });
-
-  test('do not after a statement is gone', () => {
-    const shorter = kettle.replace(/macro[\s\S]*?end macro;/, '').replace('wait(90);', '');
-    expect(driftOf(shorter, written)).toBeUndefined();
-    expect(driftOf(shorter.replace(' || cups := cups \\ {c}', ''), written)).toMatchObject({
-      where: 'translation',
-      text: 'cups',
-    });
-  });
-
-  test('with braces, too', () => {
-    const braces = 'b { variable x = 1; { A: while (x < 5) { x := x + 1 }; if (x = 5) x := 0; } }';
-    const text = `VARIABLES x, pc
-vars == << x, pc >>
-Init == /\\ x = 1
-        /\\ pc = "A"
-A == /\\ pc = "A"
-     /\\ IF x < 5
-           THEN /\\ x' = x + 1
-                /\\ pc' = "A"
-           ELSE /\\ IF x = 5
-                      THEN /\\ x' = 0
-                      ELSE /\\ TRUE
-                           /\\ x' = x
-                /\\ pc' = "Done"`;
-    expect(driftOf(braces, text)).toBeUndefined();
-    expect(driftOf(braces.replace('x = 5', 'x = 6'), text)).toMatchObject({ text: 'x = 6' });
   });
 });

@@ -13,13 +13,25 @@ test.each(['Queue', 'Transfers'])('%s gets the translation that pcal.trans wrote
   expect(compareTranslations(value, { value })).toEqual({ kind: 'same' });
 });
 
+/** Constructs that the generator does not write. */
+const rare = [
+  'variable x = 0; begin a: while (TRUE) do x := 1 end while end algorithm',
+  '{ variable x = 0; procedure P() { p: stack := Tail(stack); x := Len(stack); q: return } { a: call P() } }',
+  '{ variable x = 0; fair { a: x := 1 } } PlusCal options (version 1.5)',
+].map(
+  (text) => `---- MODULE Algorithm ----\nEXTENDS Sequences\n(* --algorithm A ${text} *)\n====\n`,
+);
+
 const jar = findJar(undefined);
 test.skipIf(jar === undefined || !hasJdk())(
   'generated algorithms agree with pcal.trans',
   async () => {
     const tlc = new Tlc(jar as string, 120);
     try {
-      for (const text of fc.sample(tapes(400), { seed: 1, numRuns: 60 }).map(algorithmOf))
+      for (const text of [
+        ...rare,
+        ...fc.sample(tapes(400), { seed: 1, numRuns: 60 }).map(algorithmOf),
+      ])
         expect(
           compareTranslations(text, await tlc.translate('Algorithm', text)).difference,
         ).toBeUndefined();
@@ -51,6 +63,11 @@ test.each([
   [
     'a list that a macro moves',
     'macro M(a) { y := a /\\ \\/ FALSE\n                       \\/ TRUE }\n{ M(x + 1 = 0); assert ~y }',
+  ],
+  ['Unicode', '{ x := 1; y := ⟨[x ↦ x], 2⟩; assert y[1].x = 1 }'],
+  [
+    'a tail call in a recursive procedure',
+    'procedure Q() { return }\nprocedure P(n) { if (n = 0) { call Q(); return }; call P(n - 1); x := x + n; return }\n{ call P(2); assert x = 3 }',
   ],
   ['a renamed label after a call', 'procedure P() { p: return }\n{ a: call P(); goto x; x: skip }'],
 ])('%s keeps its meaning', (_, text) => {
@@ -101,4 +118,19 @@ test('deep nesting and exponential macros are refused', () => {
     refusal(algorithm(`macro M0(a) { x := a } ${macros.join(' ')} { M40(1) }`))[0]?.message,
   ).toContain('tokens');
   expect(refusal(algorithm(`{ ${'if (x)\n'.repeat(5000)} skip }`))[0]?.message).toContain('nested');
+});
+
+test('the fairness of a process covers a procedure that it calls through a macro', () => {
+  const text = 'macro M() { call P() } procedure P() { p: return } fair process (q = 0) { a: M() }';
+  expect(run(algorithm(text).replace('--fair ', '--'), 'PROPERTY Termination').verdict).toBe('ok');
+});
+
+test('self in a single process gets a hint', () => {
+  expect(refusal(algorithm('process (q = 7) { a: x := self }'))[0]?.hint).toContain(
+    'set of processes',
+  );
+});
+
+test('an algorithm in a line comment does not hide the real one', () => {
+  expect(run(`\\* --algorithm Old {\n${algorithm('{ assert x = 1 }')}`, '').exitCode).toBe(14);
 });

@@ -285,13 +285,14 @@ function crashableNodes(world: World, scope: FaultScope): NodeId[] {
   const names: NodeId[] = [];
   if (crashCount(world) >= scope.crashesMax) return names;
   for (const [name, { up }] of world.nodes)
-    if (up && isCrashable(scope, name) && isWithinDownMax(world, scope, name)) names.push(name);
+    if (up && isCrashable(scope, name) && isCrashTolerated(world, scope, name)) names.push(name);
   return names;
 }
 
-/** Whether a crash of this node would leave at most `downMax` servers down or recovering. */
-export function isWithinDownMax(world: World, scope: FaultScope, node: NodeId): boolean {
-  const { downMax, isRecovering } = scope;
+/** Whether a crash of this node satisfies `mayCrash`, and would leave at most `downMax` servers down or recovering. */
+export function isCrashTolerated(world: World, scope: FaultScope, node: NodeId): boolean {
+  const { downMax, isRecovering, mayCrash } = scope;
+  if (mayCrash !== undefined && mayCrash(world, node) !== true) return false;
   const { clients } = world.protocol;
   if (downMax === undefined || clients.includes(node)) return true;
   let failed = 1;
@@ -302,7 +303,7 @@ export function isWithinDownMax(world: World, scope: FaultScope, node: NodeId): 
 
 function mayCrashNow(world: World, scope: FaultScope, node: NodeId): boolean {
   const isInBudget = isCrashable(scope, node) && crashCount(world) < scope.crashesMax;
-  return isInBudget && isWithinDownMax(world, scope, node);
+  return isInBudget && isCrashTolerated(world, scope, node);
 }
 
 function isCrashable({ crashable }: FaultScope, node: NodeId): boolean {

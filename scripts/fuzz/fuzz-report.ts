@@ -25,7 +25,7 @@ export function fuzzLines(result: FuzzResult, margin = 0): readonly string[] {
     ...inLines(figures, margin),
     ...(states > 0
       ? [
-          `${plural(states, 'abstract state')}, the last new one after ${duration(result.lastNewStateAt)}`,
+          `${plural(states, 'abstract state')}, ${Math.round((100 * result.lateStates) / states)}% of them found in the second half`,
         ]
       : []),
     ...remarks,

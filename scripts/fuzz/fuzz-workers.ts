@@ -47,9 +47,10 @@ export class FuzzWorkers {
   }
 
   async #rounds(first: FuzzJob): Promise<StoredCorpus | undefined> {
-    let [job, begun] = [first, 0];
+    let [job, begun, eventsBefore] = [first, 0, 0];
     for (;;) {
-      const { corpus, counts, seconds: taken } = await this.#round(job, begun);
+      const { corpus, counts, seconds: taken } = await this.#round(job, begun, eventsBefore);
+      eventsBefore += counts.events;
       begun += taken;
       const seconds = job.seconds && job.seconds - taken;
       const events = job.events && job.events - counts.events;
@@ -59,7 +60,7 @@ export class FuzzWorkers {
     }
   }
 
-  async #round(job: FuzzJob, begun: number): Promise<FuzzRound> {
+  async #round(job: FuzzJob, begun: number, eventsBefore: number): Promise<FuzzRound> {
     const { note, shrinkSeconds } = this.#pending;
     const pool = partPool(1, (...found) => {
       note(...found);
@@ -73,7 +74,7 @@ export class FuzzWorkers {
     })) as FuzzRound;
     pool.close();
     this.#running.delete(pool);
-    this.tally.add(round, begun);
+    this.tally.add(round, begun, eventsBefore);
     if (round.failure !== undefined) this.#stop();
     return round;
   }

@@ -26,7 +26,7 @@ test('a search continues from its corpus, and replaces only its own files', asyn
   const first = await fuzz('--events', '2000', '--corpus', 'kept');
   expect(first).toMatchObject({ status: 0, stderr: '' });
   expect(first.stdout).toMatch(
-    /abstract states, the last new one after.*no specification was checked/s,
+    /abstract states, \d+% of them found in the second half.*no specification was checked/s,
   );
   own.write('kept/notes.json', {});
   const second = await fuzz('--events', '1', '--corpus', 'kept', '--json');

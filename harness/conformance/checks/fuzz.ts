@@ -51,10 +51,10 @@ const pauseSeconds = 0.1;
 export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Promise<FuzzRound> {
   const { seed, seconds = Infinity, events = Infinity, corpora = [], mayContinue } = options;
   const begun = performance.now();
-  const states = new Map<Feature, number>();
+  const states = new Map<Feature, FuzzRound['states'][number]>();
   let [now, pausedAt] = [0, 0];
   const onState = (state: Feature): void => {
-    if (!states.has(state)) states.set(state, now);
+    if (!states.has(state)) states.set(state, [state, now, counts.events]);
   };
   const fuzzer = new Fuzzer(model, spec, { seed, onState });
   const { counts } = fuzzer;
@@ -75,7 +75,7 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
     if ((await mayContinue?.(progress)) === false) break;
   }
   const corpus = isRestored ? { corpus: fuzzer.corpus() } : {};
-  const round = { counts, seconds: now, states: [...states], ...corpus };
+  const round = { counts, seconds: now, states: [...states.values()], ...corpus };
   if (fuzzer.failing === undefined) return round;
   const { session, checks, run } = fuzzer.failing;
   activate(session.spec);

@@ -69,9 +69,14 @@ export class Corpus {
     return byState.get(state)?.visits ?? Infinity;
   }
 
+  /** The views that have a state. */
+  get views(): readonly View[] {
+    return views.filter((view) => this.#views[view].entries.length > 0);
+  }
+
   /** The world of the best among a few states of one view. Undefined if that view has none. */
-  choose({ chance, pick }: Random): Place | undefined {
-    const { entries } = this.#views[pick(views)];
+  choose(view: View, { chance, pick }: Random): Place | undefined {
+    const { entries } = this.#views[view];
     let best = pick(entries);
     if (best === undefined) return undefined;
     for (let round = rivals; round > 0; round--) {

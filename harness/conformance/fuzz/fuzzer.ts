@@ -9,14 +9,15 @@ import { activate } from '../../tla/variants.ts';
 import type { Model } from '../model/model.ts';
 import { hasSpecification } from '../model/no-specification.ts';
 import type { Feature } from '../replay/features.ts';
-import { allHistories } from '../replay/histories.ts';
 import { drawSetting, type Staged } from '../replay/varied-histories.ts';
 import { noCounts } from '../result/fuzz-result.ts';
-import { createRandom, type Random } from '../run/random.ts';
+import { createRandom, type Random, seedOf } from '../run/random.ts';
 import { checksOf, type Run, runEvents } from '../run/run.ts';
 import { type Stage, stageOf } from '../run/stage.ts';
-import { inVariation } from '../run/variation.ts';
+import { inVariation, varies } from '../run/variation.ts';
 import { canExplore, Explorer, type Outcome } from './explorer.ts';
+import { focusOf } from './focus.ts';
+import { batchOf, type HistoryKind } from './history-kinds.ts';
 import { odds } from './odds.ts';
 import { preemptions } from './preemptions.ts';
 import { restore, type StoredCorpus, stored } from './stored-corpus.ts';
@@ -30,14 +31,31 @@ export interface FuzzerOptions {
   readonly isGuided?: boolean;
 }
 
-/** The share of the effort that each search gets, if the model allows it. */
-const shares = { histories: 15, fixed: 60, setting: 60, settled: 10, checked: 20, preempted: 10 };
+/** The share of the effort that each search gets, if the model allows it. Each has its first run before any has a second. */
+const shares = {
+  // Random histories (history-kinds.ts).
+  histories: 15,
+  down: 4,
+  drawn: 6,
+  timed: 2,
+  // Walks in the fixed scope, and in a drawn setting or on a clock.
+  fixed: 60,
+  setting: 60,
+  // Earlier walks, repeated and settled: without the specification, and with it.
+  settled: 10,
+  checked: 20,
+  // Walks with one preemption, and walks that aim at `settled` if the others aim at the client history.
+  preempted: 10,
+  converging: 15,
+};
 type Search = keyof typeof shares;
 
 /** The effort of one event, relative to one of a walk: with the simulator's strict checks and a specification, and without. */
 const [checkedEffort, settledEffort] = [12, 4];
-/** The histories of the fixed scope that share their coverage and caches. */
-const batchSize = 32;
+/** The effort of drawing a batch that has no history of its kind. */
+const emptyBatchEffort = 5_000;
+/** The share of all events up to which `unsettled` walks are settled at once. A slow protocol has many that then pass. */
+const confirmationShare = 0.2;
 /** The walks in one setting get this share of all events so far, so that a search grows both wider and deeper. */
 const [settingShare, settingEventsMin] = [0.04, 1_000];
 
@@ -54,12 +72,18 @@ export class Fuzzer {
   readonly #spec: Spec;
   readonly #options: FuzzerOptions;
   readonly #random: Random;
-  readonly #spent = { histories: 0, fixed: 0, setting: 0, settled: 0, checked: 0, preempted: 0 };
+  /** A second stream, so that the main searches draw the same numbers whichever others the model has. */
+  readonly #sideRandom: Random;
+  readonly #spent = Object.fromEntries(
+    Object.keys(shares).map((each) => [each, 0]),
+  ) as typeof shares;
+  #confirmationEvents = 0;
   readonly #fixed: Required<Guided>;
   readonly #preempted: Guided;
   readonly #preemptions: Generator<Outcome, never>;
   #setting: Guided | undefined;
-  #histories: Iterator<Staged> | undefined;
+  readonly #converging: Guided;
+  readonly #batches = new Map<HistoryKind, Iterator<Staged>>();
   /** The latest walk of each kind that has had no checked run. */
   readonly #waiting = new Map<Outcome['kind'], readonly [Guided, Outcome]>();
 
@@ -76,6 +100,9 @@ export class Fuzzer {
     const random = createRandom(options.seed);
     this.#preempted = { ...this.#fixed, explorer: new Explorer(model, random) };
     this.#preemptions = preemptions(this.#preempted.explorer, random);
+    this.#sideRandom = createRandom(seedOf(options.seed, 0, 'model'));
+    const explorer = new Explorer(model, this.#sideRandom, { ...options, focus: 'nodes' });
+    this.#converging = { ...this.#fixed, explorer };
   }
 
   get effort(): number {
@@ -89,7 +116,11 @@ export class Fuzzer {
       .reduce((a, b) => (this.#spent[b] / shares[b] < this.#spent[a] / shares[a] ? b : a));
     const before = this.counts.events;
     const [run, effort] = {
-      histories: [() => this.#playHistory(), checkedEffort] as const,
+      histories: [() => this.#playHistory('histories'), checkedEffort] as const,
+      down: [() => this.#playHistory('down'), checkedEffort] as const,
+      drawn: [() => this.#playHistory('drawn'), checkedEffort] as const,
+      timed: [() => this.#playHistory('timed'), checkedEffort] as const,
+      converging: [() => this.#explore(this.#converging), 1] as const,
       fixed: [() => this.#explore(this.#fixed), 1] as const,
       setting: [() => this.#exploreSetting(), 1] as const,
       settled: [() => this.#settle(...this.#nextWaiting()), settledEffort] as const,
@@ -118,29 +149,39 @@ export class Fuzzer {
 
   #isPossible(search: Search): boolean {
     if (search === 'histories') return true;
-    if (this.#options.isGuided === false) return false;
     const { model } = this.#fixed;
+    const { settings, settled, clock = { share: 0 } } = model.replay;
+    const isPartlyTimed = clock.share > 0 && clock.share < 1;
+    if (search === 'down') return varies(model);
+    if (search === 'drawn') return settings !== undefined;
+    if (search === 'timed') return isPartlyTimed;
+    if (this.#options.isGuided === false) return false;
+    if (search === 'converging')
+      return canExplore(model) && settled !== undefined && focusOf(model) === 'clients';
     if (search === 'checked' && !hasSpecification(model.replay)) return false;
     if (search === 'fixed') return canExplore(model);
     if (search === 'preempted')
       return canExplore(model) && model.replay.protocol.clients.length > 1;
     if (search !== 'setting') return this.#waiting.size > 0;
-    const { settings, clock = { share: 0 } } = model.replay;
-    return canExplore(model) && (settings !== undefined || (clock.share > 0 && clock.share < 1));
+    return canExplore(model) && (settings !== undefined || isPartlyTimed);
   }
 
-  #playHistory(): void {
+  #playHistory(kind: HistoryKind): void {
     const { model } = this.#fixed;
     activate(this.#fixed.stage.session.spec);
-    let next = this.#histories?.next();
+    let next = this.#batches.get(kind)?.next();
     if (next === undefined || next.done === true) {
-      this.#fixed.stage = stageOf(model, this.#spec);
-      const batch = { seed: this.#random.below(2 ** 31), histories: batchSize, judged: true };
-      this.#histories = allHistories(model, this.#fixed.stage.session, batch);
-      next = this.#histories.next();
+      if (kind === 'histories') this.#fixed.stage = stageOf(model, this.#spec);
+      const seed = (kind === 'histories' ? this.#random : this.#sideRandom).below(2 ** 31);
+      const batch = batchOf(kind, model, { spec: this.#spec, stage: this.#fixed.stage, seed });
+      this.#batches.set(kind, batch);
+      next = batch.next();
     }
-    const { run, ...stage } = next.value as Staged;
-    this.#conclude(stage, run);
+    if (next.done === true) this.#spent[kind] += emptyBatchEffort;
+    else {
+      const { run, ...stage } = next.value;
+      this.#conclude(stage, run);
+    }
   }
 
   /** The walks that the fixed search lacks: in a drawn setting, or on a clock. */
@@ -160,7 +201,13 @@ export class Fuzzer {
 
   #explore(guided: Guided): void {
     const outcome = this.#walk(guided, () => guided.explorer.explore());
-    if (outcome.kind !== 'suspect') this.#waiting.set(outcome.kind, [guided, outcome]);
+    const { kind } = outcome;
+    const { events } = this.counts;
+    if (kind === 'unsettled' && this.#confirmationEvents <= confirmationShare * events) {
+      this.#settle(guided, outcome);
+      this.#confirmationEvents += this.counts.events - events;
+    } else if (kind !== 'suspect' && guided !== this.#converging)
+      this.#waiting.set(kind === 'unsettled' ? 'stuck' : kind, [guided, outcome]);
   }
 
   /** Counts one walk, and checks it if it is suspect. */

@@ -12,6 +12,7 @@ export const odds = {
   recoverAfterRare: 0.4, // ends without faults after a rare state, to check progress
   recoverAfterCommon: 0.08, // or after a common one; seldom, since it takes many events
   lossBeforeRecovery: 0.5, // loses its delayed messages first, so that retries are needed
+  anyView: 0.3, // ignores which abstraction has yielded most, so that none starves
   cheapestStart: 0.65, // continues a state's cheapest world, which has the most budget left
   inheritMix: 0.5, // takes the probabilities of the walk that it continues, to repeat a decision
   inheritEach: 0.8, // and then keeps each one, so that a few still vary

@@ -12,17 +12,25 @@ import type { StoredCorpus } from './stored-corpus.ts';
 /** Collects rounds as they end, so that a long search does not keep them. */
 export class FuzzTally {
   readonly counts = noCounts();
-  readonly states = new Map<number, number>();
+  /** When each abstract state was first reached, in the seconds and events of one process. */
+  readonly states = new Map<Feature, readonly [seconds: number, events: number]>();
   /** The shortest one so far. */
   failure: Failure | undefined;
   #seconds = 0;
+  #events = 0;
 
-  /** `begun` is the second of the search at which the round began. */
-  add({ counts, seconds, states, failure }: FuzzRound, begun: number): void {
+  /** `begun` is the second of the search at which the round began, after `eventsBefore` events of its process. */
+  add({ counts, seconds, states, failure }: FuzzRound, begun: number, eventsBefore = 0): void {
     for (const name of Object.keys(this.counts) as (keyof FuzzCounts)[])
       this.counts[name] += counts[name];
-    for (const [state, at] of states)
-      this.states.set(state, Math.min(begun + at, this.states.get(state) ?? Infinity));
+    for (const [state, second, event] of states) {
+      const [firstSecond, firstEvent] = this.states.get(state) ?? [Infinity, Infinity];
+      this.states.set(state, [
+        Math.min(begun + second, firstSecond),
+        Math.min(eventsBefore + event, firstEvent),
+      ]);
+    }
+    this.#events = Math.max(this.#events, eventsBefore + counts.events);
     this.#seconds = Math.max(this.#seconds, begun + seconds);
     if (failure !== undefined && failure.events.length < (this.failure?.events.length ?? Infinity))
       this.failure = failure;
@@ -45,7 +53,8 @@ export class FuzzTally {
       guided: canExplore(model),
       ...counts,
       states: states.size,
-      lastNewStateAt: [...states.values()].reduce((a, b) => Math.max(a, b), 0),
+      lastNewStateAt: [...states.values()].reduce((last, [second]) => Math.max(last, second), 0),
+      lateStates: [...states.values()].filter(([, event]) => event > this.#events / 2).length,
       ...(failure === undefined ? { shortfalls } : { shortfalls: [], failure }),
     };
   }
@@ -55,8 +64,8 @@ export interface FuzzRound {
   readonly counts: FuzzCounts;
   /** The time of the search, without shrinking. */
   readonly seconds: number;
-  /** Each abstract state that was reached, with the second at which it first was. */
-  readonly states: readonly (readonly [state: Feature, seconds: number])[];
+  /** Each abstract state that was reached, with the second and the event at which it first was. */
+  readonly states: readonly (readonly [state: Feature, seconds: number, events: number])[];
   /** Absent if the search ended before it had restored the given corpora. */
   readonly corpus?: StoredCorpus;
   readonly failure?: Failure;

@@ -118,6 +118,8 @@ export interface VariedOptions {
   readonly count: number;
   /** Yield only the history with this number, counted from 1. */
   readonly only?: number | undefined;
+  /** Yield only the histories in these variations. */
+  readonly accepts?: (variation: Variation) => boolean;
   /** Without it, the histories are only executed. */
   readonly judged: boolean;
   readonly cache?: SessionCache | undefined;
@@ -132,6 +134,7 @@ export function* variedHistories(
     seed,
     count,
     only,
+    accepts = () => true,
     judged,
     cache = createSessionCache(),
     beforeHistory = (own) => own,
@@ -145,7 +148,7 @@ export function* variedHistories(
     const coverage = beforeHistory(covered);
     if (coverage === undefined) continue;
     const variation = (index < count - restarts ? variationFor : restartVariation)(model, draw);
-    if (variation === undefined) continue;
+    if (variation === undefined || !accepts(variation)) continue;
     const varied = inVariation(model, variation);
     const isSkipped = only !== undefined && index + 1 < only;
     const stage = judged && !isSkipped ? stageOf(varied, spec, cache) : unbound(varied, fixed);

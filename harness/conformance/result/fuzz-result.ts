@@ -29,6 +29,8 @@ export interface FuzzResult extends Readonly<FuzzCounts> {
   /** The number of distinct abstract states, and the second at which the last of them was first reached. */
   readonly states: number;
   readonly lastNewStateAt: number;
+  /** The abstract states that were first reached in the second half of the events. */
+  readonly lateStates: number;
   /** The reasons for the verdict `vacuous` or `unknown`. */
   readonly shortfalls: readonly string[];
   readonly failure?: Failure;

@@ -6,7 +6,7 @@
 import type { SequentialObject } from '../../consistency/history.ts';
 import { checkLinearizable } from '../../consistency/linearizability/linearizability.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
-import { crashCount, isWithinDownMax } from '../../simulation/enabled.ts';
+import { crashCount, isCrashTolerated } from '../../simulation/enabled.ts';
 import { actsOn, type Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
 import { keyOf } from '../../simulation/key.ts';
@@ -296,7 +296,7 @@ export function mayHappen(scope: Scope, world: World, event: Event): boolean {
   const crashes = (actsOn(event, 'node') && event.type !== 'restart') || isInterrupted(event);
   if (crashes && crashCount(world) >= scope.crashesMax) return false;
   const node = 'message' in event ? event.message.dest : 'node' in event ? event.node : '';
-  if (crashes && !isWithinDownMax(world, scope, node)) return false;
+  if (crashes && !isCrashTolerated(world, scope, node)) return false;
   if (event.type !== 'call' && event.type !== 'input')
     return isWithinClockBounds(scope.clock, event);
   const { crashAfter: _, ...uncut } = event;

@@ -8,11 +8,17 @@ import { eventsOf } from '../../../../harness/conformance/fuzz/trail.ts';
 import type { Model } from '../../../../harness/conformance/model/model.ts';
 import { isWithinClockBounds } from '../../../../harness/conformance/model/timed/clock-scope.ts';
 import { createRandom } from '../../../../harness/conformance/run/random.ts';
-import { run } from '../../../../harness/simulation/apply.ts';
-import { crashPointsOf, enabledEvents } from '../../../../harness/simulation/enabled.ts';
+import { mayHappen } from '../../../../harness/conformance/run/run.ts';
+import { type Applied, run } from '../../../../harness/simulation/apply.ts';
+import {
+  crashCount,
+  crashPointsOf,
+  enabledEvents,
+} from '../../../../harness/simulation/enabled.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
 import { sameData } from '../../../../harness/simulation/same.ts';
 import { createWorld } from '../../../../harness/simulation/start.ts';
+import type { World } from '../../../../harness/simulation/world.ts';
 import { model as log } from '../../../../models/write-ahead-log/model.ts';
 
 const withScope = (change: Partial<Model['replay']>): Model => ({
@@ -114,6 +120,23 @@ test.each([1, 2])('%i servers at most are down or recovering, if the scope says 
     ),
   );
   expect(Math.max(...new Set(failed))).toBe(downMax);
+});
+
+test('a node crashes only where `mayCrash` allows it, in walks and in event lists', () => {
+  const mayCrash = ({ network }: World, node: string) =>
+    network.inFlight.every(({ source }) => source !== node);
+  const faults = ['crash', 'crash in the middle of a step', 'disk loss'] as const;
+  const assuming = withScope({ faults, mayCrash });
+  const [assumed = [], free = []] = [assuming, withScope({ faults })].map((model) =>
+    runsOf(explored(model, 150), 200)
+      .flatMap(({ steps }) => steps)
+      .filter(({ before, after }) => crashCount(after) > crashCount(before)),
+  );
+  const isExcluded = ({ before, node }: Applied) => !mayCrash(before, node);
+  expect(new Set(assumed.map(isExcluded))).toEqual(new Set([false]));
+  expect(free.some(isExcluded)).toBe(true);
+  for (const step of free)
+    expect(mayHappen(assuming.replay, step.before, step.event)).toBe(!isExcluded(step));
 });
 
 test('a stored corpus restores its worlds, without the faults that the scope has lost since', () => {

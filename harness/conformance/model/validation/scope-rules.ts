@@ -49,7 +49,7 @@ export const options: Rule = section<WorldOptions>({
   remembers: flag,
 });
 
-const scope: Table<Scope & { mayCrash: unknown }> = {
+const scope: Table<Scope> = {
   config: required(text),
   constants: anyObject,
   protocol: required(protocol),

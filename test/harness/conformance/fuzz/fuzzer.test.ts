@@ -11,6 +11,7 @@ import { noConfig } from '../../../../harness/conformance/model/no-specification
 import { createRandom } from '../../../../harness/conformance/run/random.ts';
 import {
   defineModel,
+  defineSettings,
   input,
   type Program,
   type Protocol,
@@ -65,6 +66,7 @@ function failure(model: Model, runs: number): string | undefined {
 
 test.each<[string, Replay['settled']]>([
   ['reads the world', idle],
+  ['returns true or false', (world) => !idle(world)],
   ['reads the steps', (_, { steps }) => steps.slice(-1).map(({ after }) => idle(after))[0]],
   ['throws before the world is at rest', (world) => idle(world) && expect.unreachable()],
 ])('walks ask a `settled` that %s', (_, settled) => {
@@ -88,10 +90,10 @@ test.each<[string, (world: World) => boolean]>([
     faults: ['crash'],
     survives: [['b']],
     clock: { share: 0.01 },
-    settings: {
+    settings: defineSettings({
       draw: (fc) => fc.constant(3),
       scope: () => ({ protocol: jobs(3, false, ['a', 'b', 'c']) }),
-    },
+    }),
     settled: (world) => unless(isBad(world)),
   });
   expect(failure(model, 4)).toBe('settled');

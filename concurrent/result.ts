@@ -2,7 +2,7 @@
 import type { Finding } from './finding.ts';
 import type { Recording, Row } from './run/recording.ts';
 import { toToken } from './search/token.ts';
-import { planOf, type Trial } from './search/trial.ts';
+import type { Trial } from './search/trial.ts';
 import { table } from './table.ts';
 
 /** The result of a check. */
@@ -40,7 +40,7 @@ function adviceFor({ program, recording, finding }: Trial): readonly string[] {
     ];
   if (recording.hasRealTarget && !recording.hasRace && program.clients.flat().length === 1)
     return ['A single call fails. Does create reset the data on the server?'];
-  return [];
+  return recording.stepCost > 1 && program.hasTicks ? ['In this run each step takes a millisecond.'] : [];
 }
 
 /** The oracles judge a run after its end, so the run goes on beyond the step that is at fault. */
@@ -56,7 +56,7 @@ function relevantRows(
 
 export function reportViolation(trial: Trial, finding: Finding): Report {
   const { program, recording } = trial;
-  const token = toToken(program, planOf(recording));
+  const token = toToken(program, recording);
   const rows = table(relevantRows(recording, finding));
   const replay = `To repeat this run, add the option\nreplay: '${token}'`;
   return {

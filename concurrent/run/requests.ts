@@ -12,6 +12,7 @@ import { sourceLine } from '../control/source-line.ts';
 import { copy, isThenable, show, showCall } from '../data.ts';
 import { unknown } from '../finding.ts';
 import type { Fault, WrapOptions } from '../options.ts';
+import type { Program } from './events.ts';
 import { Handles, isLocal } from './handles.ts';
 import type { RealRequests } from './real-requests.ts';
 import { faultName, type Recording } from './recording.ts';
@@ -20,6 +21,7 @@ import { watched } from './watched-promise.ts';
 
 /** The parts of one run. */
 export interface RunParts {
+  readonly program: Program;
   readonly control: Control;
   readonly recording: Recording;
   readonly scheduler: Scheduler;

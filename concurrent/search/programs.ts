@@ -127,6 +127,7 @@ export function* randomPrograms(test: Test, random: () => number): Generator<Pro
     const clients = Array.from({ length }, () =>
       Array.from({ length: between(1, callsMax) }, call),
     );
-    yield { clients, seed: between(0, 999_999) };
+    const seed = between(0, 999_999);
+    yield { clients, seed, hasTicks: seed % 3 === 0 };
   }
 }

@@ -76,6 +76,8 @@ function* candidates(test: Test, { program, recording }: Trial): Generator<Candi
   for (const id of ids) yield { program: without(id), chooser: planChooser(plan) };
   for (const a of ids)
     for (const b of ids) if (a < b) yield { program: without(a, b), chooser: planChooser(plan) };
+  if (recording.stepCost > 1 && program.hasTicks)
+ yield { program: { ...program, hasTicks: false }, chooser: planChooser(plan), isSimpler: true };
   if (recording.stepCost > 1) yield* smallerRuns(test, program, recording);
   for (const simpler of simplerPlans(plan)) yield { program, chooser: planChooser(simpler) };
   if (test.scenario === undefined)

@@ -5,9 +5,10 @@ import { allFaults } from '../check-options.ts';
 import { copy } from '../data.ts';
 import type { Test } from '../options.ts';
 import type { Argument, Call, Program, Step } from '../run/events.ts';
+import type { Recording } from '../run/recording.ts';
+import { planOf } from './trial.ts';
 import { signaturesOf, valueAt } from './programs.ts';
 
-const version = 1;
 const bytesMax = 1 << 24;
 
 /** The id, the method, the arguments that JSON can hold, and the origins of the others. */
@@ -39,12 +40,15 @@ function storeStep({ label, fault, gap }: Step): string {
   return `${label}${fault === undefined ? '' : `!${allFaults.indexOf(fault)}`}${gap === undefined ? '' : `+${gap}`}`;
 }
 
-export function toToken({ clients, seed }: Program, plan: readonly Step[]): string {
+/** Version 2 differs only for hosts and databases. */
+export function toToken({ clients, seed, hasTicks, hasFirstSteps }: Program, recording: Recording): string {
+  const version = recording.stepCost > 1 && !hasFirstSteps ? 2 : 1;
   const stored = [
     version,
     seed,
     clients.map((calls) => calls.map(storeCall)),
-    plan.map(storeStep).join(''),
+    planOf(recording).map(storeStep).join(''),
+ ...(version === 2 && hasTicks ? [true] : []),
   ];
   return deflateRawSync(JSON.stringify(stored)).toString('base64url');
 }
@@ -72,9 +76,9 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
     const text = inflateRawSync(Buffer.from(token, 'base64url'), {
       maxOutputLength: bytesMax,
     }).toString();
-    const [given, seed, clients, steps]: [number, number, StoredCall[][], string] =
+    const [given, seed, clients, steps, hasTicks = false]: [number, number, StoredCall[][], string, boolean?] =
       JSON.parse(text);
-    if (given !== version) throw new Error('it has another version');
+    if (given !== 1 && given !== 2) throw new Error('it has another version');
     const plan = [...steps.matchAll(/([a-z][\d.]*)(?:!(\d))?(?:\+(\d))?/g)].map(
       ([, label = '', fault, gap]) => ({
         label,
@@ -83,7 +87,7 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
       }),
     );
     return {
-      program: { seed, clients: clients.map((calls) => calls.map((call) => readCall(test, call))) },
+      program: { seed, hasTicks, hasFirstSteps: given === 1, clients: clients.map((calls) => calls.map((call) => readCall(test, call))) },
       plan,
     };
   } catch (error) {

@@ -30,6 +30,8 @@ export class Connection {
   readonly origin: Origin;
   readonly address: Address;
   readonly clientPort: number;
+  /** Meanwhile packets arrive at once, and are no steps. */
+  isInstant = false;
   readonly #world: World;
   readonly #network: Network;
   readonly #queues: Record<Side, Packet[]> = { client: [], server: [] };
@@ -117,6 +119,6 @@ export class Connection {
       const packet = queue.shift()!;
       if (queue.length > 0) this.#offer(queue);
       packet.arrive();
-    });
+    }, this.isInstant);
   }
 }

@@ -25,7 +25,7 @@ interface Shared {
 }
 
 /** A server that does not answer must not keep the check from ending. */
-const lastQueriesMillis = 3000;
+const lastQueriesMillis = 10_000;
 
 const checks = new WeakMap<Control, Shared>();
 
@@ -50,15 +50,16 @@ export class Services implements Simulation {
   /** The named databases of each server. */
   readonly #named = new Map<string, Set<string>>();
 
-  constructor(parts: RunParts, requests: Requests, seed: number) {
+  constructor(parts: RunParts, requests: Requests) {
     this.world = new World(parts, requests);
     this.network = new Network(this.world.test.machine);
     this.sockets = new Sockets(this.world, this.network);
     this.faults = new Faults(this.world, this.network, this.sockets);
-    this.#random = seededRandom(seed);
+    this.#random = seededRandom(parts.program.seed);
     this.#shared = sharedBy(parts.control);
     this.#shared.current = this;
     parts.scheduler.faults = () => this.faults.events();
+    parts.scheduler.hasTicks = parts.program.hasTicks === true;
     parts.recording.stepCost = 3;
     requests.isExplained = (error) => this.faults.explains(error);
   }
@@ -102,9 +103,12 @@ export class Services implements Simulation {
       );
       const ownership = new Ownership(opened);
       servers.set(url, { server: opened, ownership });
-      control.finishers.push(() =>
-        within(lastQueriesMillis, ownership.noteLeftovers()).then(() => opened.close()),
-      );
+      control.finishers.push(async () => {
+        const last = ownership.noteLeftovers().then(() => opened.restore?.());
+        // The next check restores what this one could not.
+        await within(lastQueriesMillis, last).catch(() => {});
+        opened.close();
+      });
     }
     const { server, ownership } = servers.get(url)!;
     const { host, port } = server.address;

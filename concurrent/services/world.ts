@@ -69,10 +69,15 @@ export class World {
     };
   }
 
-  /** Offers a step to the scheduler. The body gets a turn of its own, outside of any process. */
-  step(owner: Owner, body: () => void): void {
+  /** Offers a step to the scheduler, and returns a function that withdraws it. The body gets a turn of its own, outside of any process. */
+  step(owner: Owner, body: () => void, isInstant = false): () => void {
     const { control, scheduler } = this.parts;
-    scheduler.offer('effect', `e${this.requests.nextId(owner)}`, () => control.inTurn(body));
+    const fire = (): void => control.inTurn(body);
+    if (isInstant) scheduler.instants.push(fire);
+    else scheduler.offer('effect', `e${this.requests.nextId(owner)}`, fire);
+    return () => {
+      scheduler.pending = scheduler.pending.filter((event) => event.fire !== fire);
+    };
   }
 
   /** Adds a row: in the column of the host, with the client that it works for, or else in the column of the client. */

@@ -25,7 +25,9 @@ interface Link {
   /** The requests that have arrived and have not been answered. */
   readonly queue: Sent[];
   /** The state of the first of them. */
-  state: 'queued' | 'started' | 'blocked';
+  state: 'queued' | 'started' | 'blocked' | 'uncommitted';
+  /** Withdraws the step that commits it. */
+  withdraw?(): void;
 }
 
 /** Resolves to whether the work finished in time. */
@@ -60,7 +62,9 @@ export class Bridge {
 
   /** The code can connect once this has succeeded. */
   reset(commands: string, named: Set<string>, ownership: Ownership | undefined): Promise<void> {
-    const { control, recording } = this.#world.parts;
+    const { control, recording, scheduler, program } = this.#world.parts;
+ const hasFirstSteps = program.hasFirstSteps === true;
+ const dividesCommits = (): boolean => scheduler.isChoosing && !hasFirstSteps;
     const clock: Clock = {
       now: () => control.enter(noCall, Date.now),
       at: (time, work) => {
@@ -76,7 +80,7 @@ export class Bridge {
     };
     const reset = async (): Promise<void> => {
       const { database, address } = this.#server;
-      await this.#server.reset(commands, { clock, named: named.add(database) });
+      await this.#server.reset(commands, { clock, named: named.add(database), hasFirstSteps, dividesCommits });
       this.#network.listen<Accept>(this.#process, address.port, (one) => this.#accept(one));
     };
     return new Promise((resolve, reject) => {
@@ -122,7 +126,9 @@ export class Bridge {
   }
 
   #accept(connection: Connection): void {
-    const session = this.#server.connect();
+    const { control, program } = this.#world.parts;
+    const session = control.outside(() => this.#server.connect());
+    connection.isInstant = session.isLoggingIn && !program.hasFirstSteps;
     const link: Link = { connection, session, queue: [], state: 'queued' };
     const backlog = new Backlog();
     let hasEnded = false;
@@ -171,8 +177,11 @@ export class Bridge {
         if (hasFailed)
           return recording.overrule(unknown('real client', `${describe()}: ${errorText(error)}`));
         // The request that released a lock precedes those that waited for it.
-        const waited = ({ state }: Link): number => Number(state === 'blocked');
-        for (const link of [...this.#links].sort((a, b) => waited(a) - waited(b)))
+        const waited = ({ state }: Link): number => Number(state === 'blocked') - Number(state === 'uncommitted');
+        const links = [...this.#links];
+        if (links.some(({ state, session }) => state === 'uncommitted' && !session.isUncommitted))
+          for (const link of links) if (link.state === 'started') this.#note(link, ' waits');
+        for (const link of links.sort((a, b) => waited(a) - waited(b)))
           this.#answer(link);
       },
     });
@@ -201,21 +210,35 @@ export class Bridge {
     await allIdle(idle);
   }
 
+  #note({ queue: [request], state }: Link, outcome: string): void {
+    if (state !== 'queued' && request?.text !== undefined)
+      this.#world.note(request.from, () => request.text + outcome, request);
+  }
+
+  #offerCommit(link: Link): void {
+    this.#note(link, ' (not yet committed)');
+    link.state = 'uncommitted';
+    link.withdraw = this.#world.step(link.queue[0]!.from, () => {
+      link.state = 'started';
+      this.#perform('a commit', async () => link.session.commit?.());
+    });
+  }
+
   #answer(link: Link): void {
     const { connection, session, queue, state } = link;
     const request = state === 'queued' ? undefined : queue[0];
-    const note = (outcome: string): void => {
-      if (request?.text !== undefined)
-        this.#world.note(request.from, () => request.text + outcome, request);
-    };
+    const note = (outcome: string): void => this.#note(link, outcome);
+    if (session.isUncommitted) return state === 'uncommitted' ? undefined : this.#offerCommit(link);
+    if (state === 'uncommitted') link.withdraw?.();
     if (session.isBusy) {
-      if (state === 'started') note(' waits');
+      if (state !== 'blocked') note(' waits');
       link.state = 'blocked';
       this.#world.parts.real.hasBlocked = true;
       return;
     }
     const from = { ...(request?.from ?? noCall), process: this.#process };
     connection.send('server', Buffer.concat(session.output.splice(0)), from);
+    connection.isInstant &&= session.isLoggingIn;
     note(session.result && ` -> ${excerpt(session.result, 32)}`);
     if (session.isClosed) {
       this.#links.delete(link);

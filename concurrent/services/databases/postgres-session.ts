@@ -1,12 +1,19 @@
 /**
  * Follows PostgreSQL's frontend/backend protocol far enough to know where a request and its answer end, and to describe
- * them. Authentication passes through. https://www.postgresql.org/docs/current/protocol-flow.html
+ * them. https://www.postgresql.org/docs/current/protocol-flow.html
  */
 import type { Address } from '../network.ts';
-import { excerpt } from '../world.ts';
+import type { PostgresClock } from './postgres-clock.ts';
+import { type Halves, halvesOf } from './postgres-commit.ts';
+import { encode, extendedQuery, messagesOf, stringsOf, sync, typeOf, valuesOf, withSql } from './postgres-messages.ts';
+import { mechanism, passwordRequest, Scram } from './scram.ts';
+import { shortened } from './sql-text.ts';
 import { type Backlog, type Request, type RunContext, requireNamed, Session } from './server.ts';
 
 export interface Settings {
+  readonly clock: PostgresClock;
+  /** The salted passwords of the check. */
+  readonly keys: Map<string, Buffer>;
   /** The user of the test's URL, if it is a superuser. */
   superuser: string | undefined;
   /** The name of a timeout that the server or a client has set. */
@@ -15,39 +22,19 @@ export interface Settings {
 
 /** The codes of SSLRequest and GSSENCRequest. */
 const encryptionRequests = [80_877_103, 80_877_104];
+const [saslRequest, saslChallenge] = [10, 11];
 const cancelRequest = 80_877_102;
 /** AuthenticationOk and AuthenticationSASLFinal, after which the server goes on by itself. */
 const finalAuthentication = [0, 12];
-const sync = Buffer.from('S\0\0\0\x04');
+/** The name of Lockstep's own statement and portal. The unnamed ones belong to the client. */
+const own = 'lockstep';
 
-const typeOf = (message: Buffer): string => String.fromCharCode(message[0]!);
-const stringsOf = (message: Buffer, count?: number): string[] =>
-  message.toString('utf8', 5).split('\0', count);
+/** A request that ends a transaction and begins the next. */
+const beginsAnew = /^\s*(commit|end|abort|rollback)\s*(and chain|;\s*\w)/i;
 
-/** Only the first messages of a client have no type. They begin with the high byte of their length, which is 0. */
-function* messagesOf(backlog: Backlog): Generator<Buffer> {
-  for (let { bytes } = backlog; bytes.length >= 5; { bytes } = backlog) {
-    const length = bytes[0] === 0 ? Math.max(8, bytes.readUInt32BE(0)) : 1 + bytes.readUInt32BE(1);
-    if (bytes.length < length) return;
-    yield backlog.take(length);
-  }
-}
-
-/** The counted list of values in a Bind or a DataRow. */
-function valuesAt(message: Buffer, start: number): readonly string[] {
-  let at = start + 2;
-  return Array.from({ length: message.readUInt16BE(start) }, () => {
-    const length = message.readInt32BE(at);
-    at += 4 + Math.max(length, 0);
-    return length < 0 ? 'null' : excerpt(message.subarray(at - length, at), 20);
-  });
-}
-
-/** A long statement loses its list of columns first, and then its middle. */
-function shortened(sql: string): string {
-  const line = excerpt(sql.replace(/"(\w+)"/g, '$1'), Infinity).replace(/;$/, '');
-  const brief = line.length <= 60 ? line : line.replace(/^(select) .*? (from )/i, '$1 ... $2');
-  return brief.length <= 60 ? brief : `${brief.slice(0, 34)}...${brief.slice(-23)}`;
+interface Statement {
+  readonly sql: string;
+  readonly values: readonly string[];
 }
 
 export class PostgresSession extends Session {
@@ -63,10 +50,21 @@ export class PostgresSession extends Session {
   #isListening = false;
   #isPolling = false;
   #rows = 0;
+  #scram: Scram | undefined;
+  /** From the last ReadyForQuery: idle, in a transaction, or in a failed one. */
+  #status = 'I';
+  #transactionMicros = 0;
+  /** The answers up to the next ReadyForQuery are those to Lockstep's own statement. */
+  #isSettingTime = false;
+  /** The ReadyForQuery messages that the server owes. */
+  #readiesLeft = 0;
+  /** A request whose commit is a step of its own, and the answers to its halves so far. */
+  #divided: { readonly halves: Halves; readonly answers: Buffer[][] } | undefined;
 
   constructor(address: Address, settings: Settings, run: RunContext) {
     super(address);
     this.#run = run;
+    this.isLoggingIn = true;
     this.#settings = settings;
   }
 
@@ -77,28 +75,46 @@ export class PostgresSession extends Session {
       // Parse, Bind, Describe, Execute, Close and CopyData wait for the message that asks for an answer.
       if ('PBDECd'.includes(typeOf(message))) continue;
       const batch = this.#batch.splice(0);
-      const sql = batch.flatMap((one) => this.#statementOf(one) ?? []).join('; ');
+      const statements = batch.flatMap((one) => this.#statementOf(one) ?? []);
+const sql = statements.map((one) => one.sql).join('; ');
       this.#isListening ||= /\blisten\b/i.test(sql);
       this.#settings.realTimeout ??= /\b(lock|statement|transaction|idle_in_\w+)_timeout/i.exec(
         message[0] === 0 ? String(message) : sql,
       )?.[0];
       requests.push({
-        text: sql === '' ? undefined : shortened(sql),
-        start: () => this.#start(batch),
+        text: sql === '' ? undefined : statements.map((one) => shortened(one.sql, one.values)).join('; '),
+        start: () => this.#start(batch, statements),
       });
     }
     return requests;
   }
 
   poll(): void {
-    this.#isPolling = this.#isListening && this.#isReady;
+    this.#isPolling = this.#isListening && this.#isReady && !this.isUncommitted;
     if (this.#isPolling) this.send(sync);
+  }
+
+  override commit(hasFailed = false): void {
+    const { halves, answers } = this.#divided!;
+    this.isUncommitted = false;
+    this.#answersLeft = Infinity;
+    answers.push([]);
+    this.send(halves.second(hasFailed));
   }
 
   protected read(backlog: Backlog): void {
     for (const message of messagesOf(backlog)) {
       const type = typeOf(message);
-      if (type !== 'Z' || !this.#isPolling) this.output.push(message);
+      // The server is about to close the connection.
+      if (type === 'E' && message.includes('VFATAL\0')) [this.#divided, this.#isSettingTime, this.isUncommitted] = [undefined, false, false];
+      if (this.#isSettingTime && type !== 'A') {
+        this.#isSettingTime = type !== 'Z';
+        continue;
+      }
+      if (type === 'R' && this.#logIn(message)) continue;
+      if (type !== 'Z' || !this.#isPolling) (this.#divided?.answers.at(-1) ?? this.output).push(message);
+      if (type === 'Z') this.#status = String.fromCharCode(message[5]!);
+      if (type === 'Z') this.isLoggingIn = false;
       if (type === 'K') this.id = message.readInt32BE(5);
       if (type === 'E' || type === 'Z') this.#hasFailed = type === 'E';
       if ('123TnCIs'.includes(type)) this.#answersLeft--;
@@ -106,25 +122,70 @@ export class PostgresSession extends Session {
       this.#summarise(type, message);
       const needsInput =
         type === 'G' || (type === 'R' && !finalAuthentication.includes(message.readInt32BE(5)));
-      if (type === 'Z' || needsInput || this.#isFlushed) this.complete();
+      if ((type === 'Z' && --this.#readiesLeft <= 0) || needsInput || this.#isFlushed) this.#answered();
     }
+  }
+
+  /** Returns whether the message belongs to a SCRAM exchange, which the client then does not see. */
+  #logIn(message: Buffer): boolean {
+    const code = message.readInt32BE(5);
+    if (code === saslRequest && !this.#run.hasFirstSteps && message.includes(`${mechanism}\0`)) {
+      this.#scram = new Scram(this.#settings.keys);
+      this.output.push(passwordRequest);
+      this.complete();
+    } else if (code === saslChallenge && this.#scram) this.send(this.#scram.answer(message));
+    return this.#scram !== undefined && code >= saslRequest;
+  }
+
+  #answered(): void {
+    const [first, second] = this.#divided?.answers ?? [];
+    if (second !== undefined) {
+      this.output.push(Buffer.concat(this.#divided!.halves.join(first!, second)));
+      this.#divided = undefined;
+    } else if (first?.some((message) => typeOf(message) === 'E')) return this.commit(true);
+    else this.isUncommitted = first !== undefined;
+    this.complete();
   }
 
   get #isFlushed(): boolean {
     return this.#answersLeft === 0 || (this.#hasFailed && this.#answersLeft < Infinity);
   }
 
-  #start(batch: readonly Buffer[]): void {
-    const last = batch.at(-1)!;
+  async #start(given: readonly Buffer[], statements: readonly Statement[]): Promise<void> {
+    const { clock } = this.#settings;
+    const last = given.at(-1)!;
     if (last[0] === 0 && encryptionRequests.includes(last.readInt32BE(4)))
       return void this.output.push(Buffer.from('N'));
-    this.#answersLeft = typeOf(last) === 'H' ? batch.length - 1 : Infinity;
+    if (typeOf(last) === 'p' && this.#scram) return this.send(this.#scram.begin(last));
+    for (const { sql, values } of statements) clock.examine(sql, values);
+    const whole = given.map((message) => withSql(message, (sql) => clock.rewrite(sql)));
+    // A client may prepare a statement and flush, before it executes it.
+    const mayDivide = this.#status === 'I' && this.#run.dividesCommits();
+    const halves = mayDivide ? halvesOf(whole, statements.map(({ sql }) => sql)) : undefined;
+    const batch = halves?.first ?? whole;
+    const time = await this.#timeFor(statements);
+    this.#divided = halves && { halves, answers: [[]] };
+    this.#readiesLeft = batch.filter((message) => 'QS'.includes(typeOf(message))).length;
+    this.#answersLeft = typeOf(batch.at(-1)!) === 'H' ? batch.length - 1 : Infinity;
     this.#isReady = false;
     this.#isPolling = false;
     this.#rows = 0;
     this.result = '';
-    this.send(last[0] === 0 ? this.#startup(last) : Buffer.concat(batch));
+    this.send(last[0] === 0 ? this.#startup(last) : Buffer.concat([...time, ...batch]));
     if (this.#isFlushed) this.complete();
+  }
+
+  /** The messages that set the session's time. SET takes no snapshot, so the client may still choose an isolation level. */
+  async #timeFor(statements: readonly Statement[]): Promise<readonly Buffer[]> {
+    const { clock } = this.#settings;
+    const now = await clock.advance();
+    if (!this.#isReady) return [];
+    if (this.#status === 'I' || beginsAnew.test(statements[0]?.sql ?? ''))
+      this.#transactionMicros = now;
+    const sql = clock.setting(this.#transactionMicros, now);
+    if (sql === undefined || this.#status === 'E') return [];
+    this.#isSettingTime = true;
+    return [...extendedQuery(sql, own), encode('C', `P${own}\0`), encode('C', `S${own}\0`), sync];
   }
 
   /** The server looks for a deadlock after a second. Only a superuser may shorten that. */
@@ -142,14 +203,12 @@ export class PostgresSession extends Session {
     return longer;
   }
 
-  #statementOf(message: Buffer): string | undefined {
+  #statementOf(message: Buffer): Statement | undefined {
     const type = typeOf(message);
     const [first = '', second = ''] = 'QPB'.includes(type) ? stringsOf(message, 2) : [];
     if (type === 'P') this.#prepared.set(first, second);
-    if (type !== 'B') return type === 'Q' ? first : undefined;
-    const formats = message.indexOf(0, message.indexOf(0, 5) + 1) + 1;
-    const values = valuesAt(message, formats + 2 + 2 * message.readUInt16BE(formats));
-    return this.#prepared.get(second)?.replace(/\$(\d+)/g, (name, at) => values[at - 1] ?? name);
+    if (type !== 'B') return type === 'Q' ? { sql: first, values: [] } : undefined;
+ return { sql: this.#prepared.get(second) ?? `execute ${second}`, values: valuesOf(message) };
   }
 
   #summarise(type: string, message: Buffer): void {
@@ -158,7 +217,7 @@ export class PostgresSession extends Session {
         stringsOf(message)
           .find((field) => field[0] === 'M')
           ?.slice(1) ?? '';
-    if (type === 'D' && this.#rows++ < 8) this.result += `(${valuesAt(message, 5).join(', ')}) `;
+    if (type === 'D' && this.#rows++ < 8) this.result += `(${valuesOf(message).join(', ')}) `;
     const count = type === 'C' && this.#rows === 0 && / (\d+)$/.exec(stringsOf(message)[0]!)?.[1];
     if (count) this.result = count === '1' ? '1 row' : `${count} rows`;
   }

@@ -1,6 +1,7 @@
 /** A real PostgreSQL server. A connection of Lockstep's own resets the data, and asks which statements wait for locks. */
 import type { Client } from 'pg';
 import { realProcess } from '../../control/globals.ts';
+import { PostgresClock } from './postgres-clock.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
 import { countRows } from './postgres-tables.ts';
 import type { RunContext, Server } from './server.ts';
@@ -46,7 +47,8 @@ export function openPostgres(url: string): Server {
   const address = host.startsWith('/')
     ? { host: 'localhost', port: `${host}/.s.PGSQL.${port}` }
     : { host, port: `tcp ${port}` };
-  const settings: Settings = { superuser: undefined, realTimeout: undefined };
+  const clock = new PostgresClock(admin);
+ const settings: Settings = { clock, keys: new Map(), superuser: undefined, realTimeout: undefined };
   const ready = admin.connect().then(async () => {
     const [users, timeouts] = [await admin.query(settingsQuery)].flat();
     settings.superuser = users!.rows[0]?.superuser;
@@ -70,7 +72,7 @@ export function openPostgres(url: string): Server {
       run = context;
       sessions.length = 0;
       await ready;
-      await admin.query(commands);
+      await clock.reset(commands, run.clock);
     },
     connect() {
       sessions.push(new PostgresSession(address, settings, run));
@@ -83,7 +85,10 @@ export function openPostgres(url: string): Server {
           ...blockersQuery,
           values: [busy.map(({ id }) => id)],
         });
-        return areStuck(
+        // The waiter has its snapshot by now. With a second waiter, the server would choose their order.
+        const holder = sessions.find(({ id, isUncommitted }) => isUncommitted && rows.some(({ blockers }) => blockers.includes(id)));
+        holder?.commit();
+        return holder === undefined && areStuck(
           rows,
           sessions.map(({ id }) => id),
         );
@@ -92,6 +97,7 @@ export function openPostgres(url: string): Server {
       return (await ask()) && (busy.length === 1 || ask());
     },
     kill: ({ id }) => admin.query('select pg_terminate_backend($1)', [id]),
+    restore: () => clock.restore(),
     close: () => void admin.end().catch(() => {}),
   };
 }

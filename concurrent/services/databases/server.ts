@@ -23,6 +23,10 @@ export interface RunContext {
   readonly clock: Clock;
   /** The databases of this server that the run has named and reset. Nothing is forwarded to any other. */
   readonly named: Set<string>;
+  /** See `Program`. */
+  readonly hasFirstSteps: boolean;
+  /** Whether the commit of a request that starts now is a step of its own. */
+  dividesCommits(): boolean;
 }
 
 /** A request that is not forwarded. The verdict is `unknown`, with this message. */
@@ -50,12 +54,14 @@ export interface Server {
   /** Begins a run, with the test's commands that clean the data. */
   reset(commands: string, run: RunContext): Promise<void>;
   connect(): Session;
-  /** Whether each of these sessions waits for something that only another session can do. */
+  /** Whether each of these sessions waits for something that only another session can do. If that is a commit which Lockstep holds back, it is made. */
   areBlocked(sessions: readonly Session[]): Promise<boolean>;
   /** Called when the server is at rest after a request. */
   afterRequest?(): Promise<void>;
   /** Ends a session that is blocked. */
   kill(session: Session): Promise<unknown>;
+  /** Undoes what Lockstep has installed on the server. */
+  restore?(): Promise<void>;
   close(): void;
 }
 
@@ -88,6 +94,10 @@ export abstract class Session {
   id = 0;
   /** Whether the server owes an answer. */
   isBusy = false;
+  /** The request has run, and its answer waits for `commit`. */
+  isUncommitted = false;
+  /** Its packets are no steps meanwhile. */
+  isLoggingIn = false;
   isClosed = false;
   error: Error | undefined;
   /** The last answer, for the report. */
@@ -123,6 +133,8 @@ export abstract class Session {
 
   /** Takes the whole messages from what the server has sent. */
   protected abstract read(backlog: Backlog): void;
+
+  commit?(): void;
 
   async idle(): Promise<void> {
     if (this.isBusy) await new Promise<void>((resolve) => this.#waiting.push(resolve));

@@ -1,0 +1,71 @@
+/**
+ * Reads SQL as tokens, by the chapter "Lexical Structure" of PostgreSQL's manual. It needs no grammar, and keeps the positions,
+ * so that everything which is not rewritten reaches the server unchanged.
+ */
+import { excerpt } from '../world.ts';
+
+export interface Token {
+  readonly text: string;
+  /** The text in lower case. */
+  readonly word: string;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Space, a comment, the opening of a quotation, a word, or one character. */
+const lexeme = /([ \t-\r]+|--[^\n\r]*|\/\*)|(e?'|"|\$(?:[a-z_\x80-\uffff][\w\x80-\uffff]*)?\$)|[\w\x80-\uffff][\w$\x80-\uffff]*|./isy;
+
+/** The end of a comment or a quotation whose content begins at `from`. */
+function closing(sql: string, opening: string, from: number): number {
+  if (opening[0] === '$') {
+    const at = sql.indexOf(opening, from);
+    return at < 0 ? sql.length : at + opening.length;
+  }
+  const marks = { '/*': /\/\*|\*\//g, '"': /""?/g, "'": /''?/g }[opening] ?? /\\.|''?/gs;
+  marks.lastIndex = from;
+  let depth = 1;
+  for (let mark = marks.exec(sql); mark !== null; mark = marks.exec(sql)) {
+    if (mark[0] === '/*') depth++;
+    else if ((mark[0] === '*/' || mark[0].length === 1) && --depth === 0) return marks.lastIndex;
+  }
+  return sql.length;
+}
+
+/** The tokens between semicolons. */
+export function statementsOf(sql: string): readonly (readonly Token[])[] {
+  const statements: Token[][] = [[]];
+  for (let start = 0, end = 0; start < sql.length; start = end) {
+    lexeme.lastIndex = start;
+    const [first, space, quote] = lexeme.exec(sql)!;
+    end = quote || space === '/*' ? closing(sql, first, lexeme.lastIndex) : lexeme.lastIndex;
+    const text = sql.slice(start, end);
+    if (text === ';') statements.push([]);
+    else if (!space) statements.at(-1)!.push({ text, word: text.toLowerCase(), start, end });
+  }
+  return statements.filter(({ length }) => length > 0);
+}
+
+const [briefLength, lengthMax] = [60, 120];
+
+/** What a long statement loses, in this order. Values and conditions stay. */
+const omissions: readonly (readonly [RegExp, string])[] = [
+  [/('[^']*')|\bpublic\./g, '$1'],
+  [/^(select) [^()]*,[^()]*? (from )/i, '$1 ... $2'],
+  [/ (returning) [^()]*,[^()]*$/i, ' $1 ...'],
+  [/('[^']*')|\b[a-z_]\w*\.(?=[a-z_])/gi, '$1'],
+  [/^(insert into \S+) ?\([^()]*\) (values)/i, '$1 (...) $2'],
+];
+
+/** A statement for the report. `values` are those of its parameters. */
+export function shortened(sql: string, values: readonly string[] = []): string {
+  const filled = (text: string): string => text.replace(/\$(\d+)/g, (name, at) => values[at - 1] ?? name);
+  let line = excerpt(sql.slice(0, 10_000).replace(/('[^']*')|"(\w+)"|--.*/g, '$1$2'), Infinity).replace(/;$/, '');
+  for (const [pattern, replacement] of omissions)
+    if (filled(line).length > briefLength) line = line.replace(pattern, replacement);
+  line = filled(line);
+  if (line.length <= lengthMax) return line;
+  const where = line.search(/ where /i);
+  if (where < 0) return excerpt(line, lengthMax);
+  const head = excerpt(line.slice(0, where), Math.max(lengthMax / 2, lengthMax - (line.length - where)));
+  return `${head} ${excerpt(line.slice(where), lengthMax - head.length)}`;
+}

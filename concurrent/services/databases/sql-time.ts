@@ -1,0 +1,89 @@
+/** Rewrites SQL so that it reads the virtual clock, and back. `now()` becomes `lockstep_clock.now()`, so a result keeps its column name. */
+import { statementsOf, type Token } from './sql-text.ts';
+
+export const schema = 'lockstep_clock';
+
+/** The SQL standard's functions, which have no parentheses, and their types. */
+export const keywords: Readonly<Record<string, string>> = {
+  current_timestamp: 'timestamptz',
+  localtimestamp: 'timestamp',
+  current_time: 'timetz',
+  localtime: 'time',
+  current_date: 'date',
+};
+
+/** Matches all SQL that may depend on time. The server understands it too. */
+export const timeWords = 'now|_timestamp|current_(time|date)|localtime|timeofday|today|tomorrow|yesterday|pg_sleep|uuidv7|age *[(]';
+const mentionsTime = new RegExp(timeWords, 'i');
+const functions = /^"?(now|(transaction|statement|clock)_timestamp)"?$/;
+
+/** Whether the parentheses that open at this token contain one argument. */
+function hasOneArgument(tokens: readonly Token[], open: number): boolean {
+  for (let at = open, depth = 0; at < tokens.length; at++) {
+    const { word } = tokens[at]!;
+    depth += Number(word === '(') - Number(word === ')');
+    if (depth === 0) return true;
+    if (depth === 1 && word === ',') break;
+  }
+  return false;
+}
+
+/** A use of the real clock that has no virtual twin. */
+function realReading(tokens: readonly Token[], at: number): string | undefined {
+  const { word } = tokens[at]!;
+  const isCall = tokens[at + 1]?.word === '(' && !/^(table|into|exists|references)$/.test(tokens[at - 1]?.word ?? '');
+  if (isCall && /^(timeofday|uuidv7|pg_sleep\w*)$/.test(word)) return `${word}()`;
+  if (isCall && word === 'age' && hasOneArgument(tokens, at + 1)) return 'age() with one argument';
+  if (!/^'(now(\(\))?|today|tomorrow|yesterday)'$/.test(word)) return undefined;
+  const around = [-1, 1, 2, 3].map((offset) => tokens[at + offset]?.word).join(' ');
+  return word.startsWith("'now") || /^(time\w*|date|zone|[<>]) |(: :|as) (time|date)/.test(around) ? word : undefined;
+}
+
+/** `onReal` is told what stays on the real clock. Strings are data, except a function's body and the SQL that it executes. */
+export function onVirtualClock(sql: string, onReal: (what: string) => void, isBody = false): string {
+  if (!mentionsTime.test(sql)) return sql;
+  let [result, done] = ['', 0];
+  const replace = (from: Token, to: Token, text: string): void => {
+    result += sql.slice(done, from.start) + text;
+    done = to.end;
+  };
+  for (const tokens of statementsOf(sql)) {
+    const head = tokens.slice(0, 4).map(({ word }) => word).join(' ');
+    const hasBody = /^(do |create (or replace )?(function|procedure) )/.test(head);
+    const executes = isBody && tokens.some(({ word }) => word === 'execute');
+    for (const [at, token] of tokens.entries()) {
+      const { word, text } = token;
+      if (word !== 'age' && !mentionsTime.test(word)) continue;
+      const [before = '', after, next] = [-1, 1, 2].map((offset) => tokens[at + offset]?.word);
+      const isName = /^(\.|as|function)$/.test(before);
+      const isQualified = before === '.' && /^"?pg_catalog"?$/.test(tokens[at - 2]?.word ?? '');
+      const real = realReading(tokens, at);
+      const isCode =
+        (hasBody && (before === 'as' || head.startsWith('do'))) ||
+        executes ||
+        (isBody && /\b(select|insert|update|where)\b/.test(word));
+      if (real !== undefined) onReal(real);
+      else if (functions.test(word) && after === '(' && next === ')' && (isQualified || !isName))
+        replace(tokens[isQualified ? at - 2 : at]!, token, `${schema}.${text}`);
+      else if (Object.hasOwn(keywords, word) && !isName)
+        replace(token, token, `${schema}.${text}${after === '(' ? '' : '()'}`);
+      else if (isCode) replace(token, token, withinQuotes(text, (code) => onVirtualClock(code, onReal, true)));
+    }
+  }
+  return result + sql.slice(done);
+}
+
+function withinQuotes(text: string, rewrite: (code: string) => string): string {
+  const [, prefix, quote, code] = /^(e?)('|\$[^$]*\$)(.*)\2$/is.exec(text) ?? [];
+  if (code === undefined) return text;
+  if (quote !== "'") return quote + rewrite(code) + quote;
+  const plain = code.replace(prefix ? /''|\\./gs : /''/g, (pair) => (pair[1] === "'" ? "'" : pair));
+  return `${prefix}'${rewrite(plain).replaceAll("'", "''")}'`;
+}
+
+/** The reverse, also for a definition as the server prints it. */
+export function onRealClock(sql: string): string {
+  return sql.replace(new RegExp(`\\b${schema}\\."?(\\w+)"?(\\(\\))?`, 'g'), (_, name: string, call = '') =>
+    Object.hasOwn(keywords, name.toLowerCase()) ? name : name + call,
+  );
+}

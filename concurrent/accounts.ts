@@ -16,6 +16,8 @@ const neverEvaluated: Readonly<Record<Requirement, string>> = {
   finalCalls: 'finalCalls never had a result: they failed, or another call was left waiting.',
 };
 
+const remarksMax = 10;
+
 export class Accounts {
   readonly #test: Test;
   readonly #counts = new Map<string, number>();
@@ -35,7 +37,7 @@ export class Accounts {
     this.#hasRace ||= hasRace;
     this.#hasSuccess ||= hasSuccess;
     for (const name of tried) this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
-    for (const remark of remarks) this.#remarks.add(remark);
+    for (const remark of remarks) if (this.#remarks.size < remarksMax) this.#remarks.add(remark);
     for (const [name, kind] of declaredFaults)
       this.#faults.set(name, { kind, runs: (this.#faults.get(name)?.runs ?? 0) + 1 });
   }

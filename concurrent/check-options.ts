@@ -42,7 +42,7 @@ const testRules: Readonly<Record<keyof Test, Rule>> = {
   scenario: ['a list of clients, each a list of { type, ...arguments }', listOf(areCalls)],
   finalCalls: ['a list of { type, ...arguments }', areCalls],
   object: [
-    'a sequential object, a class, or the path of a .tla file',
+    "a sequential object, a class, 'serial', or the path of a .tla file",
     (value) =>
       isString(value) || typeof value === 'function' || (isObject(value) && 'key' in value),
   ],

@@ -4,6 +4,7 @@
  */
 import { inspect, types } from 'node:util';
 import { contentKey } from '../harness/consistency/plain.ts';
+import { printable } from '../harness/printable.ts';
 
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
   return typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';
@@ -70,7 +71,7 @@ export function show(value: unknown): string {
       : types.isNativeError(value)
         ? errorText(value)
         : inspect(value, { breakLength: Infinity, compact: true, depth: 2 });
-  const line = text.replace(/\s*\n\s*/g, ' ');
+  const line = printable(text.replace(/\s*\n\s*/g, ' '));
   return line.length <= charactersMax ? line : `${line.slice(0, charactersMax - 3)}...`;
 }
 
@@ -83,6 +84,11 @@ export function errorText(error: unknown): string {
   if (typeof error === 'string') return error;
   const { name = 'Error', message } = (error ?? {}) as Partial<Error>;
   return typeof message === 'string' ? `${name}: ${message}` : inspect(error);
+}
+
+/** An error or a message in a report. Its further lines, such as the diff of an `expect`, are marked as a quotation. */
+export function quoted(error: unknown): string {
+  return errorText(error).split('\n').map(printable).join('\n  > ');
 }
 
 /** An error, its causes, and the errors that they aggregate. */

@@ -2,6 +2,7 @@
  * Model-based testing: plays the behaviours of a specification on an object, shortest first, and compares their states.
  * It finds steps that the code fails to take, which no check of the code's own steps can find.
  */
+import { printableLines } from '../harness/printable.ts';
 import type { State } from '../harness/tla/spec.ts';
 import { atLeast, checkOptions, oneOf } from './check-options.ts';
 import { type Control, noCall, withControl } from './control/control.ts';
@@ -88,7 +89,11 @@ export async function driveBySpec(
       const path = paths[runs - 1]!;
       const result = await new DriveRun(control, spec, actions).play(create, path);
       if ('verdict' in result)
-        return { verdict: result.verdict, runs, story: `${describe(path)}\n\n${result.explain()}` };
+        return {
+          verdict: result.verdict,
+          runs,
+          story: printableLines(`${describe(path)}\n\n${result.explain()}`),
+        };
       const key = cover === 'edges' ? spec.key(result) : undefined;
       if (
         path.moves.length === depth ||

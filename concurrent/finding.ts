@@ -1,6 +1,6 @@
 /** The reason why a run did not pass. */
 import { lineOfError } from './control/source-line.ts';
-import { errorText } from './data.ts';
+import { quoted } from './data.ts';
 
 export interface Finding {
   readonly verdict: 'violation' | 'unknown';
@@ -24,7 +24,7 @@ export function unknown(kind: string, text: string): Finding {
 
 export function uncaught(kind: string, error: unknown): Finding {
   const where = lineOfError(error);
-  const text = `${kind[0]!.toUpperCase()}${kind.slice(1)}${where ? `, from ${where}` : ''}: ${errorText(error)}`;
+  const text = `${kind[0]!.toUpperCase()}${kind.slice(1)}${where ? `, from ${where}` : ''}: ${quoted(error)}`;
   return { ...violation(kind, text), origin: originOf(error) };
 }
 

@@ -1,4 +1,5 @@
 /** The result of a check, and the reports in it. */
+import { printableLines } from '../harness/printable.ts';
 import type { Finding } from './finding.ts';
 import type { Recording, Row } from './run/recording.ts';
 import { toToken } from './search/token.ts';
@@ -40,7 +41,9 @@ function adviceFor({ program, recording, finding }: Trial): readonly string[] {
     ];
   if (recording.hasRealTarget && !recording.hasRace && program.clients.flat().length === 1)
     return ['A single call fails. Does create reset the data on the server?'];
-  return recording.stepCost > 1 && program.hasTicks ? ['In this run each step takes a millisecond.'] : [];
+  return recording.stepCost > 1 && program.hasTicks
+    ? ['In this run each step takes a millisecond.']
+    : [];
 }
 
 /** The oracles judge a run after its end, so the run goes on beyond the step that is at fault. */
@@ -56,12 +59,13 @@ function relevantRows(
 
 export function reportViolation(trial: Trial, finding: Finding): Report {
   const { program, recording } = trial;
+  recording.printLogs();
   const token = toToken(program, recording);
   const rows = table(relevantRows(recording, finding));
   const replay = `To repeat this run, add the option\nreplay: '${token}'`;
   return {
     verdict: 'violation',
-    story: [rows, finding.explain(), ...adviceFor(trial), replay].join('\n\n'),
+    story: printableLines([rows, finding.explain(), ...adviceFor(trial), replay].join('\n\n')),
     kind: finding.kind,
     token,
     calls: program.clients.flat().length,
@@ -70,9 +74,10 @@ export function reportViolation(trial: Trial, finding: Finding): Report {
 }
 
 export function reportUnknown(reason: Finding, trial?: Trial): Report {
+  trial?.recording.printLogs();
   const parts = [reason.explain()];
   if (trial !== undefined && trial.recording.rows.length > 0)
     parts.push(table(trial.recording.rows));
   if (trial?.finding?.verdict === 'violation') parts.push(trial.finding.explain());
-  return { verdict: 'unknown', story: parts.join('\n\n'), kind: reason.kind };
+  return { verdict: 'unknown', story: printableLines(parts.join('\n\n')), kind: reason.kind };
 }

@@ -1,8 +1,10 @@
 /** Prints a run as a table, with one column for each client and host, and the source line of each step. */
+import { printable } from '../harness/printable.ts';
 import type { Row } from './run/recording.ts';
 
 /** A longer table shows only its first and last rows. */
 const [headRows, tailRows] = [60, 15];
+const widthMax = 72;
 
 /** A request that is sent, takes effect and is answered without interruption is one row, and so is a repeating timer. */
 function merged(rows: readonly Row[]): readonly Row[] {
@@ -12,6 +14,14 @@ function merged(rows: readonly Row[]): readonly Row[] {
       group === undefined || next?.group !== group || gap !== undefined || next.gap !== undefined
     );
   });
+}
+
+/** A long text continues on further lines. */
+function wrapped(text: string): readonly string[] {
+  const at = text.lastIndexOf(' ', widthMax);
+  return text.length <= widthMax || at < widthMax / 4
+    ? [text]
+    : [text.slice(0, at), ...wrapped(`   ${text.slice(at)}`)];
 }
 
 function noteOf({ column, text, where, gap }: Row): string {
@@ -29,11 +39,20 @@ export function table(allRows: readonly Row[]): string {
   const length = Math.max(0, ...used.filter((column) => typeof column === 'number')) + 1;
   const columns = [...Array(length).keys(), ...used.filter((column) => typeof column === 'string')];
   const lines = [
-    [...columns.map((column) => (typeof column === 'string' ? column : `c${column + 1}`)), ''],
-    ...rows.map((row) => [
-      ...columns.map((column) => (row.column === column ? row.text() : '')),
-      noteOf(row),
-    ]),
+    [
+      ...columns.map((column) =>
+        typeof column === 'string' ? printable(column) : `c${column + 1}`,
+      ),
+      '',
+    ],
+    ...rows.flatMap((row) =>
+      wrapped(row.column === undefined ? '' : printable(row.text().slice(0, 1000))).map(
+        (text, at) => [
+          ...columns.map((column) => (row.column === column ? text : '')),
+          at === 0 ? printable(noteOf(row)) : '',
+        ],
+      ),
+    ),
   ];
   const widths = columns.map((_, at) => Math.max(...lines.map((cells) => cells[at]!.length)));
   return lines

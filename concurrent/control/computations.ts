@@ -5,7 +5,14 @@
 import { AsyncResource } from 'node:async_hooks';
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
-import { type AnyFunction, around, derivations, methodsOf } from './globals.ts';
+import {
+  type AnyFunction,
+  around,
+  derivations,
+  loadedModules,
+  methodsOf,
+  realProcess,
+} from './globals.ts';
 
 interface Context {
   isUnderTest(): boolean;
@@ -76,7 +83,40 @@ function interceptZlib({ isUnderTest }: Context): (() => void)[] {
   ]);
 }
 
+/** The addon of the package bcrypt, which may also be loaded during the check. Its functions have synchronous twins. */
+function interceptBcrypt({ isUnderTest }: Context): () => void {
+  const restorers: (() => void)[] = [];
+  const addonPath = /bcrypt[^/\\]*\.node$/;
+  const intercept = (addon: object): void => {
+    for (const name of ['gen_salt', 'encrypt', 'compare']) {
+      const twin = Reflect.get(addon, `${name}_sync`);
+      if (twin === undefined) continue;
+      restorers.push(
+        around(addon, name, (original, _, args) => {
+          if (!isUnderTest()) return original();
+          const callback = args.pop() as AnyFunction;
+          try {
+            return void setTimeout(callback, 1, undefined, twin(...args));
+          } catch (error) {
+            return void setTimeout(callback, 1, error);
+          }
+        }),
+      );
+    }
+  };
+  for (const addon of loadedModules(addonPath)) intercept(addon);
+  restorers.push(
+    around(realProcess, 'dlopen', (original, _, [loaded, path]) => {
+      original();
+      if (addonPath.test(String(path))) intercept(Object(loaded).exports);
+    }),
+  );
+  return () => {
+    for (const restore of restorers) restore();
+  };
+}
+
 /** Returns the functions that undo it. */
 export function interceptComputations(context: Context): readonly (() => void)[] {
-  return [...interceptWebCrypto(context), ...interceptZlib(context)];
+  return [...interceptWebCrypto(context), ...interceptZlib(context), interceptBcrypt(context)];
 }

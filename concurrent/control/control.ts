@@ -8,6 +8,7 @@ import { derivationSubstitutes, interceptComputations } from './computations.ts'
 import { areTimersReal, type Escape, watchEscapes } from './escapes.ts';
 import { active, interceptGlobals, type Lookup, realProcess } from './globals.ts';
 import { Imports, isLoader } from './imports.ts';
+import { interceptLogs, type Log } from './logs.ts';
 import { randomSubstitutes } from './seeded-random.ts';
 import { sourceLine, stackFrames, withoutOwn } from './source-line.ts';
 import { VirtualTime } from './virtual-time.ts';
@@ -43,6 +44,8 @@ export class Control {
   /** The substitutes for I/O, once a run has hosts or databases. */
   lookupIo: Lookup | undefined;
   readonly imports = new Imports(() => this.owner !== undefined && this.isLoaderRunning());
+  /** Set if the current run holds its logs back. */
+  logs: Log[] | undefined;
   /** Real work that ends the check. */
   readonly finishers: (() => Promise<unknown>)[] = [];
   /** The work on the thread pool that the current turn has started. */
@@ -73,6 +76,7 @@ export class Control {
     this.#restorers.push(
       interceptGlobals(),
       ...interceptComputations({ ...context, extendTurn: (work) => this.#computations.push(work) }),
+      ...interceptLogs({ ...context, heldLogs: () => this.owner && this.logs }),
       watchEscapes({
         ...context,
         onEscape: (found) => this.#listener?.onEscape(found),
@@ -100,6 +104,7 @@ export class Control {
 
   beginRun(seed: number, listener: Listener): void {
     this.time.reset();
+    this.logs = undefined;
     this.#random = seededRandom(seed);
     this.#listener = listener;
   }

@@ -29,6 +29,9 @@ export interface EscapeObserver {
   isImport(frames: readonly string[]): boolean;
 }
 
+export const otherServers =
+  'env.database takes only PostgreSQL and Redis, without TLS. For MySQL, MongoDB and others, connect before the check, and wrap each connection or collection, not a pool, with { real: true }.';
+
 /** Resources that finish within the current turn, or that start nothing. */
 const harmless = new Set([
   'PROMISE',
@@ -51,10 +54,17 @@ function isSynchronous(frames: readonly string[]): boolean {
   return false;
 }
 
+const isHttp2 = (frames: readonly string[]): boolean =>
+  frames.some((frame) => frame.includes('node:internal/http2'));
+
 function describe(type: string, frames: readonly string[]): string {
   const where = sourceLine(frames, true) ?? 'an unknown line';
+  if (isHttp2(frames))
+    return `HTTP/2, and so gRPC, is not simulated, at ${where}. Use HTTP/1.1, or wrap a stand-in for that client.`;
+  if (type === 'ELDHISTOGRAM')
+    return `monitorEventLoopDelay measures real time, at ${where}. Switch it off in the test.`;
   if (type !== 'Timeout' && type !== 'Immediate')
-    return `Real I/O is not under control: ${type} at ${where}. Use env.host or env.database and open connections in create, or pass it through env.wrap with { real: true }.`;
+    return `Real I/O is not under control: ${type} at ${where}. Use env.host or env.database and open connections in create, or pass it through env.wrap with { real: true }.${/TCP|socket/.test(type) ? ` ${otherServers}` : ''}`;
   return (
     `A real timer is not under control: ${type} at ${where}. If that module saves the timer function when it is imported, ` +
     "import 'lockstep/concurrent/setup' before it."
@@ -85,7 +95,12 @@ export function watchEscapes({
       // An unreferenced timer, such as the idle timer of a socket, belongs to a connection.
       const isRequest =
         type === 'Timeout' ? timers.at(-1)!.hasRef() : /REQ|CONNECT|^Immediate$/.test(type);
-      onEscape({ type, text: describe(type, frames), ...(isRequest ? { requestId: id } : {}) });
+      onEscape({
+        type,
+        text: describe(type, frames),
+        isFatal: type === 'JSSTREAM' && isHttp2(frames),
+        ...(isRequest ? { requestId: id } : {}),
+      });
     },
   }).enable();
   // A write to a connection that is already open creates no resource.
@@ -95,13 +110,7 @@ export function watchEscapes({
       if (frames && !isImport(frames)) onEscape({ type, text: describe(type, frames) });
       return original();
     });
-  // Logging is I/O too, but nothing waits for it. Test runners forward it with timers and messages.
-  const logging = ['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir', 'table'];
   const restorers = [
-    ...logging.map((key) => around(console, key, outside)),
-    around(realProcess.stdout, 'write', outside),
-    around(realProcess.stderr, 'write', outside),
-    around(process, 'emitWarning', outside),
     watch(Socket.prototype, 'write', 'a write to a socket'),
     watch(DatagramSocket.prototype, 'send', 'a datagram'),
     watch(MessagePort.prototype, 'postMessage', 'a message to a thread'),

@@ -42,6 +42,14 @@ export function methodsOf(owner: object): readonly string[] {
   );
 }
 
+/** The exports of the CommonJS modules and addons whose paths match. */
+export function loadedModules(paths: RegExp): readonly object[] {
+  const { cache } = realProcess.getBuiltinModule('node:module').createRequire(import.meta.url);
+  return Object.keys(cache)
+    .filter((path) => paths.test(path))
+    .map((path) => cache[path]!.exports);
+}
+
 const queriesOf = (owner: object): readonly string[] =>
   methodsOf(owner).filter((key) => /^(lookup|resolve|reverse)/.test(key));
 

@@ -25,8 +25,8 @@ export interface Oracles {
 export async function openOracles(test: Test): Promise<Oracles> {
   const { spec } = test;
   const checkTrace = spec && (await (await loadTla()).openTraceChecker(spec));
-  const given =
-    typeof test.object === 'string' ? await (await loadTla()).openObject(test.object) : test.object;
+  const named = test.object === 'serial' ? undefined : test.object;
+  const given = typeof named === 'string' ? await (await loadTla()).openObject(named) : named;
   if (given !== undefined) checkSignatures(test, given);
   const objectOf = (recording: Recording) =>
     typeof given === 'function' ? classObject(given, recording) : given;

@@ -1,7 +1,7 @@
 /** The `env` of one run, through which a test wraps dependencies, asserts, and records the actions of a specification. */
 import { types } from 'node:util';
 import { sourceLine } from '../control/source-line.ts';
-import { isThenable, showCall } from '../data.ts';
+import { isThenable, quoted, showCall } from '../data.ts';
 import { violation } from '../finding.ts';
 import type { Env, Test } from '../options.ts';
 import type { Requests, RunParts } from './requests.ts';
@@ -40,7 +40,7 @@ export function createEnv(
       // Shrinking changes the numbers in a message.
       const finding = violation(
         `assert ${message.replace(/\d+(,\d+)*/g, '')}`,
-        `Assertion failed: ${message}`,
+        `Assertion failed: ${quoted(message)}`,
       );
       recording.fail(finding);
       if (recording.isCleaningUp) recording.finding ??= finding;

@@ -59,6 +59,8 @@ export class Requests {
   readonly injected = new Set<unknown>();
   /** The calls with a request that had a fault. */
   readonly faultedCalls = new Set<number>();
+  /** The calls whose last connection was refused by a host that had crashed. */
+  readonly refusedCalls = new Set<number>();
   /** Whether a fault of a host or a database explains an error. */
   isExplained: ((error: unknown) => boolean) | undefined;
   /** The requests with a `missing` member that have not taken effect. */
@@ -93,21 +95,27 @@ export class Requests {
     this.#parts.recording.declareFaults(name, options.faults);
     this.#parts.recording.hasRealTarget ||= options.real === true;
     const send = this.#send.bind(this);
-    if (typeof target === 'function') {
-      return function (this: unknown, ...args: unknown[]) {
-        return send(name, (target as AnyFunction).bind(this), args, options);
-      } as T;
-    }
-    if (!options.real)
+    const isFunction = typeof target === 'function';
+    if (!options.real && !isFunction)
       this.#parts.recording.objects.set(target, `The target of env.wrap(${show(name)})`);
-    return new Proxy({} as T, {
+    // A bound function can be called and constructed, and has no fixed properties.
+    return new Proxy((isFunction ? Object.bind(null) : {}) as T, {
+      apply: (_, self, args) => send(name, (target as AnyFunction).bind(self), args, options),
+      construct: () => {
+        const text = `new ${name}() is not scheduled. Wrap a function that creates and uses the instance.`;
+        this.#parts.recording.overrule(unknown('not scheduled', text));
+        throw new Error(text);
+      },
       getPrototypeOf: () => Reflect.getPrototypeOf(target),
       has: (_, key) => key in target,
       get: (_, key) => {
+        // `promisify.custom` would lead around the proxy.
+        if (isFunction && typeof key === 'symbol') return undefined;
         const member: unknown = Reflect.get(target, key);
         if (typeof member !== 'function')
           return this.#handles.expose(member, { name: `${name}.${String(key)}`, options });
-        if (key === 'constructor') return member;
+        // `call`, `apply` and `bind` must go through the proxy.
+        if (key === 'constructor' || (isFunction && key in Function.prototype)) return member;
         const method = member.bind(target);
         if (isLocal(key, member)) return method;
         return (...args: unknown[]) => send(`${name}.${String(key)}`, method, args, options);

@@ -90,7 +90,7 @@ export function simplerValues(test: Test, { type, args }: Call, name: string): I
 
 /** An endless stream of random programs. The origin of an argument is the seed of its batch and its position. */
 export function* randomPrograms(test: Test, random: () => number): Generator<Program, never> {
-  const { clients: clientsMax = 3, callsMax = 3 } = test;
+  const { clients: clientsMax = 3, callsMax = test.object === 'serial' ? 2 : 3 } = test;
   const methods = Object.entries(test.calls ?? {}).map(([type, args]) => ({
     type,
     generators: Object.entries(args),

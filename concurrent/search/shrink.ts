@@ -14,6 +14,7 @@ import { type Attempt, planOf, type Trial } from './trial.ts';
 
 const runsMax = 3000;
 const stepsMax = 100_000;
+const databaseMillisMax = 20_000;
 /** How many random schedules are tried for each call that might be removed. */
 const reschedules = 25;
 
@@ -51,11 +52,12 @@ function compare(a: Trial, b: Trial): number {
 
 export async function shrink(test: Test, first: Trial, attempt: Attempt): Promise<Trial> {
   let [best, runs, steps] = [first, 0, 0];
+  const deadline = first.recording.hasDatabase ? performance.now() + databaseMillisMax : Infinity;
   search: for (;;) {
     for (const { program, chooser, isSimpler } of candidates(test, best)) {
       // A run without calls can fail only for another reason.
       if (program.clients.flat().length === 0) continue;
-      if (runs++ >= runsMax || steps >= stepsMax) return best;
+      if (runs++ >= runsMax || steps >= stepsMax || performance.now() > deadline) return best;
       const trial = await attempt(program, chooser);
       steps += trial.recording.steps.length * trial.recording.stepCost;
       const { verdict, kind, origin } = trial.finding ?? {};
@@ -77,7 +79,7 @@ function* candidates(test: Test, { program, recording }: Trial): Generator<Candi
   for (const a of ids)
     for (const b of ids) if (a < b) yield { program: without(a, b), chooser: planChooser(plan) };
   if (recording.stepCost > 1 && program.hasTicks)
- yield { program: { ...program, hasTicks: false }, chooser: planChooser(plan), isSimpler: true };
+    yield { program: { ...program, hasTicks: false }, chooser: planChooser(plan), isSimpler: true };
   if (recording.stepCost > 1) yield* smallerRuns(test, program, recording);
   for (const simpler of simplerPlans(plan)) yield { program, chooser: planChooser(simpler) };
   if (test.scenario === undefined)

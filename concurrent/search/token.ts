@@ -6,8 +6,8 @@ import { copy } from '../data.ts';
 import type { Test } from '../options.ts';
 import type { Argument, Call, Program, Step } from '../run/events.ts';
 import type { Recording } from '../run/recording.ts';
-import { planOf } from './trial.ts';
 import { signaturesOf, valueAt } from './programs.ts';
+import { planOf } from './trial.ts';
 
 const bytesMax = 1 << 24;
 
@@ -41,14 +41,17 @@ function storeStep({ label, fault, gap }: Step): string {
 }
 
 /** Version 2 differs only for hosts and databases. */
-export function toToken({ clients, seed, hasTicks, hasFirstSteps }: Program, recording: Recording): string {
+export function toToken(
+  { clients, seed, hasTicks, hasFirstSteps }: Program,
+  recording: Recording,
+): string {
   const version = recording.stepCost > 1 && !hasFirstSteps ? 2 : 1;
   const stored = [
     version,
     seed,
     clients.map((calls) => calls.map(storeCall)),
     planOf(recording).map(storeStep).join(''),
- ...(version === 2 && hasTicks ? [true] : []),
+    ...(version === 2 && hasTicks ? [true] : []),
   ];
   return deflateRawSync(JSON.stringify(stored)).toString('base64url');
 }
@@ -76,8 +79,13 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
     const text = inflateRawSync(Buffer.from(token, 'base64url'), {
       maxOutputLength: bytesMax,
     }).toString();
-    const [given, seed, clients, steps, hasTicks = false]: [number, number, StoredCall[][], string, boolean?] =
-      JSON.parse(text);
+    const [given, seed, clients, steps, hasTicks = false]: [
+      number,
+      number,
+      StoredCall[][],
+      string,
+      boolean?,
+    ] = JSON.parse(text);
     if (given !== 1 && given !== 2) throw new Error('it has another version');
     const plan = [...steps.matchAll(/([a-z][\d.]*)(?:!(\d))?(?:\+(\d))?/g)].map(
       ([, label = '', fault, gap]) => ({
@@ -87,7 +95,12 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
       }),
     );
     return {
-      program: { seed, hasTicks, hasFirstSteps: given === 1, clients: clients.map((calls) => calls.map((call) => readCall(test, call))) },
+      program: {
+        seed,
+        hasTicks,
+        hasFirstSteps: given === 1,
+        clients: clients.map((calls) => calls.map((call) => readCall(test, call))),
+      },
       plan,
     };
   } catch (error) {

@@ -19,11 +19,14 @@ export function planOf({ steps, decisive }: Recording): readonly Step[] {
 }
 
 /** Everything that two runs of the same calls and plan must agree on. */
-export function fingerprint({ recording: { steps, history }, finding }: Trial): string {
+export function fingerprint({
+  recording: { steps, history, hasGeneratedResults },
+  finding,
+}: Trial): string {
   return contentKey([
     finding?.kind,
     steps,
-    history.map(({ outcome, output }) => [outcome, output]),
+    history.map(({ outcome, output }) => [outcome, hasGeneratedResults || output]),
   ]);
 }
 
@@ -33,6 +36,9 @@ export const notRepeatable = unknown(
   `The same calls and schedule gave a different run. ${leakQuestion}`,
 );
 
+/** A server's random UUIDs differ in every run, and are rarely the cause. */
+const withoutIds = (text: string): string => text.replace(/[\da-f]{8}-[\da-f-]{4,}/g, '');
+
 /** `notRepeatable`, with the first rows that differ. */
 export function differenceOf(one: Trial, other: Trial): Finding {
   if (other.finding?.verdict === 'unknown' && other.recording.isOverruled) return other.finding;
@@ -40,7 +46,7 @@ export function differenceOf(one: Trial, other: Trial): Finding {
     ...recording.rows.map((row) => row.text().trim()),
     'the end',
   ]);
-  const at = first.findIndex((text, index) => text !== second[index]);
+  const at = first.findIndex((text, index) => withoutIds(text) !== withoutIds(second[index] ?? ''));
   if (at < 0) return notRepeatable;
   return unknown(
     notRepeatable.kind,

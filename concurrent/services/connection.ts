@@ -30,6 +30,8 @@ export class Connection {
   readonly origin: Origin;
   readonly address: Address;
   readonly clientPort: number;
+  /** The calls that have sent something, and have had no answer since. */
+  readonly calls = new Set<number>();
   /** Meanwhile packets arrive at once, and are no steps. */
   isInstant = false;
   readonly #world: World;
@@ -75,12 +77,16 @@ export class Connection {
   /** What one call writes in one step is one packet. */
   send(side: Side, bytes: Buffer, from: Origin): void {
     if (this.#isBroken || bytes.length === 0) return;
+    if (side === 'client') this.calls.add(from.call);
     const step = this.#world.parts.scheduler.steps;
     const last = this.#queues[side].at(-1);
     if (last?.data?.step === step && last.from.call === from.call)
       return void last.data.chunks.push(bytes);
     const chunks = [bytes];
-    const arrive = () => this.ends[opposite[side]]?.receive(Buffer.concat(chunks), from);
+    const arrive = (): void => {
+      if (side === 'server') this.calls.delete(from.call);
+      this.ends[opposite[side]]?.receive(Buffer.concat(chunks), from);
+    };
     this.#enqueue(this.#queues[side], { from, data: { chunks, step }, arrive });
   }
 
@@ -113,12 +119,16 @@ export class Connection {
   }
 
   #offer(queue: Packet[]): void {
-    this.#world.step(queue[0]!.from, () => {
-      if (this.#network.isCut(this.client, this.server))
-        return this.#network.hold(() => this.#offer(queue));
-      const packet = queue.shift()!;
-      if (queue.length > 0) this.#offer(queue);
-      packet.arrive();
-    }, this.isInstant);
+    this.#world.step(
+      queue[0]!.from,
+      () => {
+        if (this.#network.isCut(this.client, this.server))
+          return this.#network.hold(() => this.#offer(queue));
+        const packet = queue.shift()!;
+        if (queue.length > 0) this.#offer(queue);
+        packet.arrive();
+      },
+      this.isInstant,
+    );
   }
 }

@@ -1,6 +1,8 @@
 /** Diverts Node's I/O to the simulation, for the code under test in a run that has a host or a database. */
 import http from 'node:http';
+import https from 'node:https';
 import net from 'node:net';
+import tls from 'node:tls';
 import type { Control } from '../control/control.ts';
 import { type AnyFunction, around, methodsOf, realProcess } from '../control/globals.ts';
 import { uncaught } from '../finding.ts';
@@ -24,6 +26,12 @@ export function ioSubstitute(
   args: readonly unknown[],
 ): AnyFunction | undefined {
   const { world, network } = simulation;
+  if (
+    /^fs\.write(Sync)?$/.test(name) &&
+    (args[0] === 1 || args[0] === 2) &&
+    typeof args[1] === 'string'
+  )
+    return () => holdLog(world, args);
   if (name.startsWith('fs.')) return fileSubstitute(world, name, args);
   if (name === 'fetch') return /^(data|blob):/.test(String(args[0])) ? undefined : simulatedFetch;
   if (name === 'dgram.createSocket')
@@ -38,6 +46,28 @@ function lookUp({ world, network }: Simulation, name: string, args: readonly unk
   const [found, { all }] = [{ address, family: 4 }, Object(args[1])];
   if (name.includes('promises')) return Promise.resolve(all ? [found] : found);
   return setImmediate(args.at(-1) as AnyFunction, null, ...(all ? [[found]] : [address, 4]));
+}
+
+/** HTTPS is carried as plain HTTP, so that a host can stand in for another company's API. */
+function withoutTls(
+  { world }: Simulation,
+  { host, port, timeout, socket: tunnel }: tls.ConnectionOptions,
+): net.Socket {
+  if (tunnel) throw world.refuse('HTTPS through a proxy', 'Connect without the proxy.');
+  const socket = net.connect({ host, port: port ?? 443, timeout });
+  socket.once('connect', () => socket.emit('secureConnect'));
+  return Object.assign(socket, { encrypted: true, authorized: true, alpnProtocol: 'http/1.1' });
+}
+
+/** Loggers such as pino write to the descriptors of the standard streams. */
+function holdLog({ parts }: World, [descriptor, data, ...rest]: readonly unknown[]): unknown {
+  const { length } = Buffer.from(data as string);
+  parts.recording.logs.push(() =>
+    (descriptor === 1 ? process.stdout : process.stderr).write(data as string),
+  );
+  if (typeof rest.at(-1) === 'function')
+    process.nextTick(rest.at(-1) as AnyFunction, null, length, data);
+  return length;
 }
 
 const processEvents = /^(SIG|exit$|beforeExit$|uncaughtException$|unhandledRejection$)/;
@@ -82,9 +112,24 @@ export function divertMethods(
     divert(net.Socket.prototype, 'setTimeout', ({ sockets }, socket, args, original) =>
       Reflect.get(socket, '_handle') ? original() : sockets.setTimeout(socket, args),
     ),
-    divert(http.globalAgent, 'addRequest', ({ sockets: { agent } }, _, [request, options]) =>
-      Reflect.get(agent, 'addRequest').call(agent, Object.assign(request!, { agent }), options),
+    ...[http, https].map(({ globalAgent, Agent }) =>
+      divert(globalAgent, 'addRequest', ({ world }, _, [request, options]) => {
+        const agent = world.process.own(Agent, () => new Agent({ keepAlive: true, timeout: 5000 }));
+        return Reflect.get(agent, 'addRequest').call(
+          agent,
+          Object.assign(request!, { agent }),
+          options,
+        );
+      }),
     ),
+    divert(https.Agent.prototype, 'createConnection', (simulation, _, [options]) =>
+      withoutTls(simulation, Object(options)),
+    ),
+    divert(tls, 'connect', (simulation, _, [options]) => {
+      if (Object(options).ALPNProtocols?.includes('http/1.1'))
+        return withoutTls(simulation, Object(options));
+      throw simulation.world.refuse('TLS', 'Connect without it, or use HTTP/1.1.');
+    }),
     // Node takes the Date header from the real clock, and caches it with a real timer.
     divert<http.OutgoingMessage>(
       http.OutgoingMessage.prototype,

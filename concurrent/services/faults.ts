@@ -67,7 +67,7 @@ export class Faults {
 
   /** Whether the error is what a fault or a delay of this run looks like to the code. */
   explains(error: unknown): boolean {
-    if (!this.#hasInjected && !this.#world.parts.scheduler.hasDelayed) return false;
+    if (!this.#hasInjected && !this.#world.parts.recording.hasDelayed) return false;
     return causesOf(error)
       .map((cause) => `${Object(cause).code} ${errorText(cause)}`)
       .some((text) => connectionErrors.test(text) || timeouts.test(text));
@@ -85,8 +85,9 @@ export class Faults {
       return [target];
     }
     const connections = this.#connectionsOf(machine);
-    for (const { ends } of connections)
-      this.#world.requests.faultedCalls.add(ends.client!.owner.call);
+    for (const { ends, calls } of connections)
+      for (const call of [ends.client!.owner.call, ...calls])
+        this.#world.requests.faultedCalls.add(call);
     if (fault === 'disconnect') {
       for (const connection of connections) connection.break();
       return [];

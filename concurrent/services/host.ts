@@ -41,11 +41,15 @@ export class HostProcesses<T> {
     const app = await this.#world.parts.control.enter(noCall, () =>
       this.#enter(process, this.#main),
     );
-    if (process.isAlive) this.#started = { app };
+    if (process.isAlive) {
+      this.#started = { app };
+      this.#world.crashed.delete(this.#machine);
+    }
     this.#wake();
   }
 
   crash(): void {
+    this.#world.crashed.add(this.#machine);
     this.#process?.crash();
     this.#process = undefined;
     this.#started = undefined;

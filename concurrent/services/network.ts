@@ -98,6 +98,10 @@ export class Network {
     this.#isolated.add(machine);
   }
 
+  get isHolding(): boolean {
+    return this.#held.length > 0;
+  }
+
   /** Calls `retry` when a partition next ends. */
   hold(retry: () => void): void {
     this.#held.push(retry);

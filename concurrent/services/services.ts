@@ -2,6 +2,7 @@
 import { seededRandom } from '../../harness/tla/modules/host.ts';
 import { checkDatabaseOptions, checkHostOptions } from '../check-options.ts';
 import type { Control } from '../control/control.ts';
+import { otherServers } from '../control/escapes.ts';
 import { unknown } from '../finding.ts';
 import type { DatabaseOptions, Host, HostOptions } from '../options.ts';
 import type { Requests, RunParts } from '../run/requests.ts';
@@ -16,10 +17,12 @@ import { Faults } from './faults.ts';
 import { HostProcesses } from './host.ts';
 import { isLoopback, Network } from './network.ts';
 import { Sockets } from './sockets.ts';
+import { divertUndici } from './undici.ts';
 import { World } from './world.ts';
 
 /** What the runs of one check share. */
 interface Shared {
+  hasUndici?: boolean;
   current: Simulation | undefined;
   readonly servers: Map<string, { readonly server: Server; readonly ownership: Ownership }>;
 }
@@ -58,9 +61,12 @@ export class Services implements Simulation {
     this.#random = seededRandom(parts.program.seed);
     this.#shared = sharedBy(parts.control);
     this.#shared.current = this;
+    this.#shared.hasUndici ||= divertUndici(parts.control, () => this.#shared.current?.world);
     parts.scheduler.faults = () => this.faults.events();
+    parts.scheduler.isHoldingPackets = () => this.network.isHolding;
     parts.scheduler.hasTicks = parts.program.hasTicks === true;
     parts.recording.stepCost = 3;
+    parts.control.logs = parts.recording.logs;
     requests.isExplained = (error) => this.faults.explains(error);
   }
 
@@ -94,6 +100,8 @@ export class Services implements Simulation {
   }
 
   async database(url: string, options: DatabaseOptions): Promise<void> {
+    const [, other] = /^(mysql|mariadb|mongodb|rediss)(?:\+srv)?:/.exec(String(url)) ?? [];
+    if (other !== undefined) throw this.world.refuse(`A database at ${other}://`, otherServers);
     checkDatabaseOptions(url, options);
     const { control, recording } = this.world.parts;
     const { servers } = this.#shared;
@@ -122,14 +130,32 @@ export class Services implements Simulation {
     this.faults.add({ machine, faults: options.faults ?? [] });
     recording.hasRealTarget = true;
     recording.stepCost = 8;
+    recording.hasDatabase = true;
     await bridge.reset(options.reset, named, options.disposable ? undefined : ownership);
+  }
+
+  async markSequences(): Promise<void> {
+    for (const bridge of this.#bridges)
+      await bridge.ask('its sequences', (server) => server.markSequences?.());
+  }
+
+  async recordTables(): Promise<void> {
+    const { recording } = this.world.parts;
+    for (const [at, bridge] of this.#bridges.entries())
+      await bridge.ask('its final data', async (server) => {
+        const tables = Object.entries(await server.tables()).map(([name, rows]) => [
+          at === 0 ? name : `${server.name}${at + 1} ${name}`,
+          rows,
+        ]);
+        recording.tables = { ...recording.tables, ...Object.fromEntries(tables) };
+      });
   }
 
   async close(): Promise<void> {
     const { recording } = this.world.parts;
     const address = this.network.unknownAddress();
     if (address !== undefined) {
-      const text = `The code connects to ${address}, which is not part of the test and was not contacted. Name it with env.database, or start it with env.host.`;
+      const text = `The code connects to ${address}, which is not part of the test and was not contacted. Name it with env.database, or start it with env.host. ${otherServers}`;
       recording.overrule(unknown('not simulated', text));
     }
     this.world.test.isAlive = false;

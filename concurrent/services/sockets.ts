@@ -1,18 +1,11 @@
 /** `node:net` over simulated connections. The sockets and servers are Node's own objects, so `node:http` runs on them unchanged. */
-import http from 'node:http';
+import https from 'node:https';
 import net from 'node:net';
 import { Duplex } from 'node:stream';
 import type { AnyFunction } from '../control/globals.ts';
 import { type Accept, Connection, type Side } from './connection.ts';
 import { type Network, showAddress } from './network.ts';
-import {
-  type Enter,
-  excerpt,
-  type Origin,
-  type Process,
-  systemError,
-  type World,
-} from './world.ts';
+import { type Enter, excerpt, type Origin, systemError, type World } from './world.ts';
 
 /** The members that Node has and does not declare. */
 type Socket = net.Socket & {
@@ -43,7 +36,6 @@ export class Sockets {
   readonly #network: Network;
   readonly #connections = new Set<Connection>();
   readonly #idleTimers = new WeakMap<net.Socket, NodeJS.Timeout | undefined>();
-  readonly #agents = new Map<Process, http.Agent>();
 
   constructor(world: World, network: Network) {
     this.#world = world;
@@ -52,14 +44,6 @@ export class Sockets {
 
   get open(): readonly Connection[] {
     return [...this.#connections].filter(({ isOpen }) => isOpen);
-  }
-
-  /** The running process's own `http.globalAgent`. */
-  get agent(): http.Agent {
-    const { process } = this.#world;
-    if (!this.#agents.has(process))
-      this.#agents.set(process, new http.Agent({ keepAlive: true, timeout: 5000 }));
-    return this.#agents.get(process)!;
   }
 
   connect(socket: Socket, args: readonly unknown[]): net.Socket {
@@ -73,11 +57,14 @@ export class Sockets {
     if (callback) socket.once('connect', callback);
     const refuse = (): unknown => {
       world.note(connection.origin, () => `${showAddress(address)} refuses the connection`, this);
+      if (world.crashed.has(connection.server))
+        world.requests.refusedCalls.add(connection.origin.call);
       return socket.destroy(systemError('connect', 'ECONNREFUSED', showAddress(address)));
     };
     const accept = (): void => {
       Object.assign(socket, { connecting: false }).emit('connect');
       socket.emit('ready');
+      world.requests.refusedCalls.delete(connection.origin.call);
     };
     if (world.process.isAlive)
       connection.open((isAccepted) => socket.destroyed || enter(isAccepted ? accept : refuse));
@@ -86,6 +73,8 @@ export class Sockets {
 
   listen(server: Server, args: readonly unknown[]): net.Server {
     const world = this.#world;
+    if (Reflect.get(server, 'requestCert'))
+      throw world.refuse('A client certificate', 'Listen without requestCert.');
     const [{ path, port: given }, callback] = normalized(args);
     const port = Number(given) || this.#network.freePort();
     const origin = world.origin();
@@ -97,7 +86,16 @@ export class Sockets {
         server._connections++;
         Object.assign(socket, { server, _server: server });
         if (server.pauseOnConnect) socket.pause();
-        this.#attach(socket, connection, 'server', owner)(() => server.emit('connection', socket));
+        this.#attach(
+          socket,
+          connection,
+          'server',
+          owner,
+        )(() =>
+          server instanceof https.Server
+            ? server.emit('secureConnection', Object.assign(socket, { encrypted: true }))
+            : server.emit('connection', socket),
+        );
       });
     const close = this.#network.listen(origin.process, path ?? `tcp ${port}`, accept);
     if (close === undefined) {

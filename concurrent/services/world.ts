@@ -19,9 +19,16 @@ export class Process implements Life {
   isAlive = true;
   readonly onCrash = new Set<() => void>();
   readonly machine: Machine;
+  readonly #own = new Map<object, unknown>();
 
   constructor(machine: Machine) {
     this.machine = machine;
+  }
+
+  /** This process's instance of something global, such as a pool of connections. */
+  own<T>(key: object, create: () => T): T {
+    if (!this.#own.has(key)) this.#own.set(key, create());
+    return this.#own.get(key) as T;
   }
 
   crash(): void {
@@ -44,6 +51,8 @@ export class World {
   readonly requests: Requests;
   /** The process of the code that is in no host. */
   readonly test = new Process({ name: 'test', address: '192.0.2.1' });
+  /** The hosts that have crashed, and have not finished a restart. */
+  readonly crashed = new Set<Machine | undefined>();
   /** Called after the run, to free what the garbage collector cannot. */
   readonly onEnd: (() => unknown)[] = [];
 

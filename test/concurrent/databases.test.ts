@@ -189,6 +189,80 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
     expect(result).toBe('[ok]');
   });
 
+  test('expiry events, idle times and errors are those of the server alone', async () => {
+    async function play(redis: Redis): Promise<unknown> {
+      const [subscriber, seen] = [redis.duplicate(), [] as unknown[]];
+      await redis.config('SET', 'notify-keyspace-events', 'KA');
+      await subscriber.subscribe('__keyspace@0__:k');
+      const expired = new Promise((resolve) =>
+        subscriber.on('message', (_, event) => seen.push(event) === 3 && resolve(0)),
+      );
+      await Promise.all([redis.set('k', 1, 'PX', 20), expired]);
+      await redis.config('SET', 'notify-keyspace-events', '');
+      await redis
+        .multi()
+        .set('k', 1)
+        .call('EXPIRE', 'k')
+        .exec()
+        .catch(({ message }) => seen.push(message));
+      for (const line of [
+        'XGROUP CREATE s g 0 MKSTREAM',
+        'XADD s 1 a *',
+        'XADD s 2 a 2',
+        'XREADGROUP GROUP g one STREAMS s >',
+        'XAUTOCLAIM s g two 60000 0',
+        'XCLAIM s g two 20 1',
+        'XAUTOCLAIM s g three 20 0 COUNT 1',
+        'XPENDING s g IDLE 60000 - + 9',
+        'XPENDING s g',
+        'XCLAIM s none two 20 1',
+      ]) {
+        const [name = '', ...words] = line.split(' ');
+        seen.push(await redis.call(name, words).catch(({ message }) => message));
+        await sleep(25);
+      }
+      await Promise.all([redis.quit(), subscriber.quit()]);
+      return seen;
+    }
+    const real = await play(new Redis(url));
+    expect(await withRedis(async (redis) => expect(await play(redis)).toEqual(real))).toBe('[ok]');
+  });
+
+  test('streams have virtual ids and idle times', async () => {
+    const result = await withRedis(async (redis) => {
+      await redis.xgroup('CREATE', 's', 'g', 0, 'MKSTREAM');
+      const id = await redis.xadd('s', 'MAXLEN', '~', 9, '*', 'a', 1);
+      expect(id).toBe(`${Date.now()}-0`);
+      await redis.xreadgroup('GROUP', 'g', 'one', 'STREAMS', 's', '>');
+      await sleep(3_600_000);
+      const claim = (idle: number) => redis.xclaim('s', 'g', 'two', idle, id!, 'JUSTID');
+      expect(await redis.xpending('s', 'g', 'IDLE', 5, '-', '+', 9)).toEqual([
+        [id, 'one', 3_600_000, 1],
+      ]);
+      expect([await claim(3_600_001), await claim(3_600_000), await claim(1)]).toEqual([
+        [],
+        [id],
+        [],
+      ]);
+    });
+    expect(result).toBe('[ok]');
+  });
+
+  test("'serial' compares the keys", async () => {
+    const open = (isAtomic: boolean) => () => async () => {
+      const redis = new Redis(url);
+      await redis.set(`visit:${Math.random()}`, JSON.stringify({ at: Date.now() }), 'EX', 3600);
+      await (isAtomic
+        ? redis.hincrby('h', 'n', 1)
+        : redis.hset('h', 'n', Number(await redis.hget('h', 'n')) + 1));
+    };
+    const more = { object: 'serial', earlyTimersMax: 0, runs: 30 };
+    expect(await count({ reset }, open(false), more)).toMatch(
+      /^\[violation].*leaves 1 more of h:n/s,
+    );
+    expect(await count({ reset }, open(true), more)).toBe('[ok]');
+  });
+
   test('a command that reads the real clock gives unknown', async () => {
     expect(await withRedis((redis) => redis.wait(1, 1))).toMatch(
       /^\[unknown] redis, WAIT 1 1.*not simulated/,

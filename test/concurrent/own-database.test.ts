@@ -126,7 +126,7 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
     const flush = async (redis: Redis) =>
       expect([await redis.flushall(), await redis.dbsize()]).toEqual(['OK', 0]);
     expect(await use('?db=9', 'FLUSHDB; FLUSHALL; SET k 1', flush)).toBe('[ok]');
-    await expect(use('/9', 'SELECT 0; FLUSHDB')).rejects.toThrow('uses database "0"');
+    expect(await use('/9', 'SELECT 0; FLUSHDB')).toContain('uses database "0"');
     await expect(use('/0?db=9', 'FLUSHDB')).rejects.toThrow('must name one database');
     await expect(use('/99', 'FLUSHDB')).rejects.toThrow('out of range');
   });

@@ -15,7 +15,8 @@ import {
 import { check, specFile, summary } from './support.ts';
 
 type Subject = Record<'read' | 'last', () => Promise<unknown>>;
-type Variant = Partial<Options<Subject>> & { readonly body?: (env: Env) => unknown };
+type Variant = Partial<Options<Subject>> &
+  Partial<Record<'body' | 'result', (env: Env) => unknown>>;
 type Name = keyof Options<Subject> | `env.${keyof Env}`;
 
 const fail = (): never => {
@@ -68,14 +69,17 @@ const requirements = {
 type Through = (env: Env) => Promise<() => Promise<unknown>>;
 const working: Through = async (env) => () => env.work();
 
-function testOf({ body, ...options }: Variant, through = working): Options<Subject> {
+function testOf(
+  { body, result = () => 7, ...options }: Variant,
+  through = working,
+): Options<Subject> {
   return {
     async create(env) {
       const wait = await through(env);
       const call = () =>
         wait()
           .then(() => body?.(env))
-          .then(() => 7);
+          .then(() => result(env));
       return { read: call, last: call };
     },
     ...(options.scenario ? {} : { calls: { read: {} }, runs: 5 }),
@@ -129,6 +133,23 @@ describe.each(Object.entries<[string, Variant[]]>(requirements))(
           expect(await check(await way(variant))).toMatchObject({ verdict: 'violation', kind });
       });
     }
+  },
+);
+
+test.each(['calls', 'scenario', 'replay', 'shrink', 'env.wrap', 'env.host'] as const)(
+  "a false 'serial' fails with %s",
+  async (name) => {
+    const way = ways[name];
+    if (typeof way === 'string') throw new Error(way);
+    const counts = new WeakMap<Env, number>();
+    const result = async (env: Env) => {
+      const count = counts.get(env) ?? 0;
+      await env.work();
+      return counts.set(env, count + 1).get(env);
+    };
+    expect((await check(await way({ object: 'serial', runs: 100, result }))).kind).toBe(
+      'not serial',
+    );
   },
 );
 

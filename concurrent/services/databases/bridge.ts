@@ -63,8 +63,8 @@ export class Bridge {
   /** The code can connect once this has succeeded. */
   reset(commands: string, named: Set<string>, ownership: Ownership | undefined): Promise<void> {
     const { control, recording, scheduler, program } = this.#world.parts;
- const hasFirstSteps = program.hasFirstSteps === true;
- const dividesCommits = (): boolean => scheduler.isChoosing && !hasFirstSteps;
+    const hasFirstSteps = program.hasFirstSteps === true;
+    const dividesCommits = (): boolean => scheduler.isChoosing && !hasFirstSteps;
     const clock: Clock = {
       now: () => control.enter(noCall, Date.now),
       at: (time, work) => {
@@ -80,7 +80,12 @@ export class Bridge {
     };
     const reset = async (): Promise<void> => {
       const { database, address } = this.#server;
-      await this.#server.reset(commands, { clock, named: named.add(database), hasFirstSteps, dividesCommits });
+      await this.#server.reset(commands, {
+        clock,
+        named: named.add(database),
+        hasFirstSteps,
+        dividesCommits,
+      });
       this.#network.listen<Accept>(this.#process, address.port, (one) => this.#accept(one));
     };
     return new Promise((resolve, reject) => {
@@ -94,11 +99,17 @@ export class Bridge {
       const outcome = control.outside(() =>
         (ownership?.guard(reset) ?? reset()).then(
           () => resolve,
-          (cause) => () => fail(cause),
+          (cause) => (cause instanceof Refusal ? Promise.reject(cause) : () => fail(cause)),
         ),
       );
       this.#perform('the reset', async () => this.#world.step(noCall, await outcome));
     });
+  }
+
+  /** Runs queries of Lockstep's own between two stages. */
+  ask(text: string, work: (server: Server) => Promise<unknown> | undefined): Promise<void> {
+    this.#perform(text, async () => void (await work(this.#server)));
+    return this.#world.parts.real.settle();
   }
 
   /** Ends the sessions, so that no transaction or lock is left for the next run. */
@@ -177,12 +188,12 @@ export class Bridge {
         if (hasFailed)
           return recording.overrule(unknown('real client', `${describe()}: ${errorText(error)}`));
         // The request that released a lock precedes those that waited for it.
-        const waited = ({ state }: Link): number => Number(state === 'blocked') - Number(state === 'uncommitted');
+        const waited = ({ state }: Link): number =>
+          Number(state === 'blocked') - Number(state === 'uncommitted');
         const links = [...this.#links];
         if (links.some(({ state, session }) => state === 'uncommitted' && !session.isUncommitted))
           for (const link of links) if (link.state === 'started') this.#note(link, ' waits');
-        for (const link of links.sort((a, b) => waited(a) - waited(b)))
-          this.#answer(link);
+        for (const link of links.sort((a, b) => waited(a) - waited(b))) this.#answer(link);
       },
     });
   }

@@ -18,7 +18,8 @@ interface Definition {
 }
 
 /** The setting has the start of the transaction and of the statement, and the name of a sequence with the current time. */
-const part = (at: number): string => `nullif(split_part(current_setting('lockstep.time', true), ' ', ${at}), '')`;
+const part = (at: number): string =>
+  `nullif(split_part(current_setting('lockstep.time', true), ' ', ${at}), '')`;
 const timeOf = (micros: string, real: string): string =>
   `coalesce(timestamptz 'epoch' + (${micros} || ' microseconds')::interval, pg_catalog.${real}())`;
 const twin = (name: string, parameter: string, type: string, value: string): string =>
@@ -35,7 +36,9 @@ const twins = [
   twin('clock_timestamp', '', 'timestamptz', timeOf(nextMicros, 'clock_timestamp')),
   ...Object.entries(keywords).flatMap(([name, type]) => [
     twin(name, '', type, `${schema}.now()::${type}`),
-    ...(type === 'date' ? [] : [twin(name, 'int', type, `pg_catalog.${type}(${schema}.now()::${type}, least($1, 6))`)]),
+    ...(type === 'date'
+      ? []
+      : [twin(name, 'int', type, `pg_catalog.${type}(${schema}.now()::${type}, least($1, 6))`)]),
   ]),
 ].join(';');
 
@@ -124,19 +127,28 @@ export class PostgresClock {
 
   /** The statement that tells a session the time, unless nothing reads it. */
   setting(transaction: number, statement: number): string | undefined {
-    return this.#isUsed ? `set lockstep.time = '${transaction} ${statement} ${this.#sequence}'` : undefined;
+    return this.#isUsed
+      ? `set lockstep.time = '${transaction} ${statement} ${this.#sequence}'`
+      : undefined;
   }
 
   /** Throws a `Refusal` if the statement would see the real time. */
   rewrite(sql: string): string {
     const rewritten = onVirtualClock(sql, (what) => {
       if (what.startsWith('pg_sleep')) this.#hasSlept = true;
-      else throw new Refusal(`${what} reads the real clock. Use now() or current_date, which are virtual.`);
+      else
+        throw new Refusal(
+          `${what} reads the real clock. Use now() or current_date, which are virtual${what[0] === "'" ? `, or ${what}::text for a text` : ''}.`,
+        );
     });
     if (rewritten !== sql && this.#obstacle !== undefined)
-      throw new Refusal(`it reads the real clock, because the virtual one could not be installed: ${this.#obstacle}.`);
+      throw new Refusal(
+        `it reads the real clock, because the virtual one could not be installed: ${this.#obstacle}.`,
+      );
     if (rewritten !== sql && this.#hasSlept)
-      throw new Refusal('it reads the virtual clock, which pg_sleep() does not advance. Wait with setTimeout.');
+      throw new Refusal(
+        'it reads the virtual clock, which pg_sleep() does not advance. Wait with setTimeout.',
+      );
     this.#notice(rewritten);
     return rewritten;
   }
@@ -144,12 +156,15 @@ export class PostgresClock {
   /** Throws a `Refusal` if a statement of the code would see the real time through a definition or a parameter. */
   examine(sql: string, values: readonly string[]): void {
     if (values.some((value) => /^now\(\)$/i.test(value)))
-      throw new Refusal('the value now() reads the real clock. Write now() in the SQL, where it is virtual.');
+      throw new Refusal(
+        'the value now() reads the real clock. Write now() in the SQL, where it is virtual.',
+      );
     if (this.#real.size === 0) return;
     const words = new Set(['', ...(sql.toLowerCase().match(/[\p{L}\w]+|\*(?!\))/gu) ?? [])]);
     const has = (name: string | null): boolean => words.has(name?.toLowerCase() ?? '');
     for (const { name, object, column, why } of this.#real.values())
-      if (has(object) && (has(column) || has('*'))) throw new Refusal(`${name} reads the real clock: ${why}.`);
+      if (has(object) && (has(column) || has('*')))
+        throw new Refusal(`${name} reads the real clock: ${why}.`);
   }
 
   /** Nothing is dropped with CASCADE, so the schema stays while anything depends on it. */
@@ -157,17 +172,23 @@ export class PostgresClock {
     const admin = this.#admin;
     if (this.#sequence === undefined || this.#obstacle !== undefined) return;
     await admin.query('rollback');
-    if (!(await admin.query(`select pg_try_advisory_lock(${usersLock}) as last`)).rows[0].last) return;
+    if (!(await admin.query(`select pg_try_advisory_lock(${usersLock}) as last`)).rows[0].last)
+      return;
     for (const { sql, command } of (await admin.query<Definition>(definitionsQuery)).rows)
-      if (command !== null && onRealClock(sql) !== sql) await admin.query(briefly + command + onRealClock(sql));
+      if (command !== null && onRealClock(sql) !== sql)
+        await admin.query(briefly + command + onRealClock(sql));
     const { rows } = await admin.query(`
       select 'drop function ' || oid::regprocedure as drop from pg_proc where pronamespace = '${schema}'::regnamespace
       union all select 'drop sequence ' || oid::regclass from pg_class where relnamespace = '${schema}'::regnamespace`);
-    await admin.query(`${briefly} ${rows.map(({ drop }) => drop).join(';')}; drop schema ${schema}`);
+    await admin.query(
+      `${briefly} ${rows.map(({ drop }) => drop).join(';')}; drop schema ${schema}`,
+    );
   }
 
   async #install(): Promise<void> {
-    const { rows } = await this.#admin.query(`select pg_backend_pid() as id, pg_advisory_lock_shared(${usersLock})`);
+    const { rows } = await this.#admin.query(
+      `select pg_backend_pid() as id, pg_advisory_lock_shared(${usersLock})`,
+    );
     this.#sequence = `${schema}.micros_${rows[0].id}`;
     this.#obstacle = await this.#attempt(`select pg_advisory_xact_lock(${installLock});
       create schema if not exists ${schema}; ${twins}; create sequence if not exists ${this.#sequence};
@@ -183,7 +204,11 @@ export class PostgresClock {
         if (!what.startsWith('pg_sleep')) why = `it uses ${what}`;
       });
       if (rewritten !== sql)
-        why ??= this.#obstacle ?? (command === null ? 'create it in reset instead' : await this.#attempt(command + rewritten));
+        why ??=
+          this.#obstacle ??
+          (command === null
+            ? 'create it in reset instead'
+            : await this.#attempt(command + rewritten));
       if (why === undefined) this.#notice(rewritten);
       else this.#real.set(name, { ...definition, why });
     }
@@ -197,6 +222,9 @@ export class PostgresClock {
 
   /** Returns the server's objection, if any. */
   #attempt(sql: string): Promise<string | undefined> {
-    return this.#admin.query(briefly + sql).then(() => undefined, ({ message }) => message);
+    return this.#admin.query(briefly + sql).then(
+      () => undefined,
+      ({ message }) => message,
+    );
   }
 }

@@ -13,16 +13,19 @@ export interface Halves {
   join(first: readonly Buffer[], second: readonly Buffer[]): readonly Buffer[];
 }
 
-const writes = /^(insert|update|delete|merge|with|call|do|execute|create|alter|drop|truncate|refresh)$/;
+const writes =
+  /^(insert|update|delete|merge|with|call|do|execute|create|alter|drop|truncate|refresh)$/;
 const controls = /^(begin|start|commit|end|rollback|abort|savepoint|release|prepare|copy)$/;
 
 /** A query may write or lock through a function, INTO or FOR UPDATE. */
 function mayWrite(tokens: readonly Token[]): boolean {
   const { word: first } = tokens[0]!;
   if (!/^(select|values|\()$/.test(first)) return writes.test(first);
-  const noFunction = /^([^\w"]|in|and|or|not|where|from|on|join|exists|any|count|sum|min|max|coalesce|now)$/;
+  const noFunction =
+    /^([^\w"]|in|and|or|not|where|from|on|join|exists|any|count|sum|min|max|coalesce|now)$/;
   return tokens.some(
-    ({ word }, at) => word === 'for' || word === 'into' || (tokens[at + 1]?.word === '(' && !noFunction.test(word)),
+    ({ word }, at) =>
+      word === 'for' || word === 'into' || (tokens[at + 1]?.word === '(' && !noFunction.test(word)),
   );
 }
 
@@ -36,11 +39,19 @@ function joinSimple(first: readonly Buffer[], second: readonly Buffer[]): readon
   const last = answers.at(-1);
   if (last === undefined || typeOf(last) !== 'C') return [...answers, ...ending];
   const isRejected = ending.some((message) => typeOf(message) === 'E');
-  return [...answers.slice(0, -1), ...without('AZS', ending), ...(isRejected ? [] : [last]), ...without('NE', ending)];
+  return [
+    ...answers.slice(0, -1),
+    ...without('AZS', ending),
+    ...(isRejected ? [] : [last]),
+    ...without('NE', ending),
+  ];
 }
 
 /** The halves of a request that is made outside a transaction, if it may write. `executed` is the SQL of its Binds. */
-export function halvesOf(batch: readonly Buffer[], executed: readonly string[]): Halves | undefined {
+export function halvesOf(
+  batch: readonly Buffer[],
+  executed: readonly string[],
+): Halves | undefined {
   const isSimple = batch.length === 1 && typeOf(batch[0]!) === 'Q';
   const sql = isSimple ? bodyOf(batch[0]!).slice(0, -1) : executed.join('\n;');
   const statements = statementsOf(sql);
@@ -49,7 +60,11 @@ export function halvesOf(batch: readonly Buffer[], executed: readonly string[]):
   const control = words.filter((word) => controls.test(word)).join(' ');
   if (!isSimple)
     return control === '' && typeOf(batch.at(-1)!) === 'S'
-      ? { first: batch.with(-1, flush), second: () => sync, join: (first, second) => [...first, ...second] }
+      ? {
+          first: batch.with(-1, flush),
+          second: () => sync,
+          join: (first, second) => [...first, ...second],
+        }
       : undefined;
   if (/^(begin|start) (commit|end)$/.test(control) && controls.test(words.at(-1)!)) {
     const { start } = statements.at(-1)![0]!;
@@ -67,6 +82,13 @@ export function halvesOf(batch: readonly Buffer[], executed: readonly string[]):
   return {
     first: [encode('Q', 'begin\0'), ...batch],
     second: () => encode('Q', 'commit\0'),
-    join: (first, second) => joinSimple(first.toSpliced(first.findIndex((one) => typeOf(one) === 'C'), 1), second),
+    join: (first, second) =>
+      joinSimple(
+        first.toSpliced(
+          first.findIndex((one) => typeOf(one) === 'C'),
+          1,
+        ),
+        second,
+      ),
   };
 }

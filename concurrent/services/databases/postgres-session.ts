@@ -5,10 +5,19 @@
 import type { Address } from '../network.ts';
 import type { PostgresClock } from './postgres-clock.ts';
 import { type Halves, halvesOf } from './postgres-commit.ts';
-import { encode, extendedQuery, messagesOf, stringsOf, sync, typeOf, valuesOf, withSql } from './postgres-messages.ts';
+import {
+  encode,
+  extendedQuery,
+  messagesOf,
+  stringsOf,
+  sync,
+  typeOf,
+  valuesOf,
+  withSql,
+} from './postgres-messages.ts';
 import { mechanism, passwordRequest, Scram } from './scram.ts';
-import { shortened } from './sql-text.ts';
 import { type Backlog, type Request, type RunContext, requireNamed, Session } from './server.ts';
+import { shortened } from './sql-text.ts';
 
 export interface Settings {
   readonly clock: PostgresClock;
@@ -76,13 +85,16 @@ export class PostgresSession extends Session {
       if ('PBDECd'.includes(typeOf(message))) continue;
       const batch = this.#batch.splice(0);
       const statements = batch.flatMap((one) => this.#statementOf(one) ?? []);
-const sql = statements.map((one) => one.sql).join('; ');
+      const sql = statements.map((one) => one.sql).join('; ');
       this.#isListening ||= /\blisten\b/i.test(sql);
       this.#settings.realTimeout ??= /\b(lock|statement|transaction|idle_in_\w+)_timeout/i.exec(
         message[0] === 0 ? String(message) : sql,
       )?.[0];
       requests.push({
-        text: sql === '' ? undefined : statements.map((one) => shortened(one.sql, one.values)).join('; '),
+        text:
+          sql === ''
+            ? undefined
+            : statements.map((one) => shortened(one.sql, one.values)).join('; '),
         start: () => this.#start(batch, statements),
       });
     }
@@ -106,13 +118,15 @@ const sql = statements.map((one) => one.sql).join('; ');
     for (const message of messagesOf(backlog)) {
       const type = typeOf(message);
       // The server is about to close the connection.
-      if (type === 'E' && message.includes('VFATAL\0')) [this.#divided, this.#isSettingTime, this.isUncommitted] = [undefined, false, false];
+      if (type === 'E' && message.includes('VFATAL\0'))
+        [this.#divided, this.#isSettingTime, this.isUncommitted] = [undefined, false, false];
       if (this.#isSettingTime && type !== 'A') {
         this.#isSettingTime = type !== 'Z';
         continue;
       }
       if (type === 'R' && this.#logIn(message)) continue;
-      if (type !== 'Z' || !this.#isPolling) (this.#divided?.answers.at(-1) ?? this.output).push(message);
+      if (type !== 'Z' || !this.#isPolling)
+        (this.#divided?.answers.at(-1) ?? this.output).push(message);
       if (type === 'Z') this.#status = String.fromCharCode(message[5]!);
       if (type === 'Z') this.isLoggingIn = false;
       if (type === 'K') this.id = message.readInt32BE(5);
@@ -122,7 +136,8 @@ const sql = statements.map((one) => one.sql).join('; ');
       this.#summarise(type, message);
       const needsInput =
         type === 'G' || (type === 'R' && !finalAuthentication.includes(message.readInt32BE(5)));
-      if ((type === 'Z' && --this.#readiesLeft <= 0) || needsInput || this.#isFlushed) this.#answered();
+      if ((type === 'Z' && --this.#readiesLeft <= 0) || needsInput || this.#isFlushed)
+        this.#answered();
     }
   }
 
@@ -161,7 +176,12 @@ const sql = statements.map((one) => one.sql).join('; ');
     const whole = given.map((message) => withSql(message, (sql) => clock.rewrite(sql)));
     // A client may prepare a statement and flush, before it executes it.
     const mayDivide = this.#status === 'I' && this.#run.dividesCommits();
-    const halves = mayDivide ? halvesOf(whole, statements.map(({ sql }) => sql)) : undefined;
+    const halves = mayDivide
+      ? halvesOf(
+          whole,
+          statements.map(({ sql }) => sql),
+        )
+      : undefined;
     const batch = halves?.first ?? whole;
     const time = await this.#timeFor(statements);
     this.#divided = halves && { halves, answers: [[]] };
@@ -208,7 +228,7 @@ const sql = statements.map((one) => one.sql).join('; ');
     const [first = '', second = ''] = 'QPB'.includes(type) ? stringsOf(message, 2) : [];
     if (type === 'P') this.#prepared.set(first, second);
     if (type !== 'B') return type === 'Q' ? { sql: first, values: [] } : undefined;
- return { sql: this.#prepared.get(second) ?? `execute ${second}`, values: valuesOf(message) };
+    return { sql: this.#prepared.get(second) ?? `execute ${second}`, values: valuesOf(message) };
   }
 
   #summarise(type: string, message: Buffer): void {

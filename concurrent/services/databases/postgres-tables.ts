@@ -1,5 +1,8 @@
 /** Reads the user's tables of a PostgreSQL database, on Lockstep's own connection. */
 import type { Client } from 'pg';
+import { sequenceMark, type Tables } from '../../oracles/generated.ts';
+import { Refusal } from './server.ts';
+import { schema } from './sql-time.ts';
 
 interface Table {
   /** Quoted for SQL. */
@@ -30,4 +33,40 @@ export async function countRows(admin: Client): Promise<number> {
     total += isReadable ? (await admin.query(count)).rows[0].count : estimate;
   }
   return total;
+}
+
+/** A number with more digits than a double holds stays a text. */
+function parseRow(json: string): unknown {
+  return JSON.parse(
+    json.replace(/"(?:[^"\\]|\\.)*"|(-?[\d.]{16,})/g, (text, digits) =>
+      digits ? `"${digits}"` : text,
+    ),
+  );
+}
+
+export async function readTables(admin: Client): Promise<Tables> {
+  const { rows: tables } = await admin.query<Table>({ name: 'tables', text: tablesQuery });
+  const hidden = tables.find(({ isReadable }) => !isReadable);
+  if (hidden !== undefined)
+    throw new Refusal(
+      `'serial' compares all rows, but the user may not read those of ${hidden.name}.`,
+    );
+  const queries = tables.map(
+    ({ name }) => `select to_jsonb(t.*)::text as json from only ${name} t`,
+  );
+  const results = [await admin.query(queries.join(';'))].flat();
+  return Object.fromEntries(
+    tables.map(({ name }, at) => [name, results[at]!.rows.map(({ json }) => parseRow(json))]),
+  );
+}
+
+/** Returns the statements that undo it. */
+export async function markSequences(admin: Client): Promise<string> {
+  const { rows } = await admin.query(`
+    select quote_literal(format('%I.%I', schemaname, sequencename)) as name, coalesce(last_value, start_value)::text as value, last_value is not null as called
+    from pg_sequences where schemaname <> '${schema}' and ${sequenceMark} between min_value and max_value`);
+  await admin.query(rows.map(({ name }) => `select setval(${name}, ${sequenceMark});`).join(''));
+  return rows
+    .map(({ name, value, called }) => `select setval(to_regclass(${name}), ${value}, ${called});`)
+    .join('');
 }

@@ -3,7 +3,7 @@ import type { Client } from 'pg';
 import { realProcess } from '../../control/globals.ts';
 import { PostgresClock } from './postgres-clock.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
-import { countRows } from './postgres-tables.ts';
+import { countRows, markSequences, readTables } from './postgres-tables.ts';
 import type { RunContext, Server } from './server.ts';
 
 /** `pg` is an optional peer dependency. Node's own `require` loads it, whatever the test runner mocks. */
@@ -48,7 +48,12 @@ export function openPostgres(url: string): Server {
     ? { host: 'localhost', port: `${host}/.s.PGSQL.${port}` }
     : { host, port: `tcp ${port}` };
   const clock = new PostgresClock(admin);
- const settings: Settings = { clock, keys: new Map(), superuser: undefined, realTimeout: undefined };
+  const settings: Settings = {
+    clock,
+    keys: new Map(),
+    superuser: undefined,
+    realTimeout: undefined,
+  };
   const ready = admin.connect().then(async () => {
     const [users, timeouts] = [await admin.query(settingsQuery)].flat();
     settings.superuser = users!.rows[0]?.superuser;
@@ -56,6 +61,8 @@ export function openPostgres(url: string): Server {
   });
   const sessions: PostgresSession[] = [];
   let run: RunContext;
+  const undo: string[] = [];
+  const unmark = async (): Promise<unknown> => undo.length > 0 && admin.query(undo.pop()!);
   return {
     name: 'postgres',
     address,
@@ -72,6 +79,7 @@ export function openPostgres(url: string): Server {
       run = context;
       sessions.length = 0;
       await ready;
+      await unmark();
       await clock.reset(commands, run.clock);
     },
     connect() {
@@ -86,18 +94,26 @@ export function openPostgres(url: string): Server {
           values: [busy.map(({ id }) => id)],
         });
         // The waiter has its snapshot by now. With a second waiter, the server would choose their order.
-        const holder = sessions.find(({ id, isUncommitted }) => isUncommitted && rows.some(({ blockers }) => blockers.includes(id)));
+        const holder = sessions.find(
+          ({ id, isUncommitted }) =>
+            isUncommitted && rows.some(({ blockers }) => blockers.includes(id)),
+        );
         holder?.commit();
-        return holder === undefined && areStuck(
-          rows,
-          sessions.map(({ id }) => id),
+        return (
+          holder === undefined &&
+          areStuck(
+            rows,
+            sessions.map(({ id }) => id),
+          )
         );
       };
       // The rows of one answer are not one snapshot.
       return (await ask()) && (busy.length === 1 || ask());
     },
     kill: ({ id }) => admin.query('select pg_terminate_backend($1)', [id]),
-    restore: () => clock.restore(),
+    tables: () => readTables(admin),
+    markSequences: async () => void undo.push(await markSequences(admin)),
+    restore: () => unmark().then(() => clock.restore()),
     close: () => void admin.end().catch(() => {}),
   };
 }

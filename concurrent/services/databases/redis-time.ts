@@ -3,13 +3,14 @@
  * so the server never removes it, and a virtual timer does. Scripts set deadlines too, so the translation is in Lua.
  */
 import { scriptGuard } from './redis-scope.ts';
+import { stamping, streamCommands } from './redis-streams.ts';
 import type { Word } from './resp.ts';
 import type { RunContext } from './server.ts';
 
 const offsetMillis = 1e13;
 
 /** Shadows `redis` in a script. The last argument is the virtual time. It is one line, so errors keep their line numbers. */
-const prelude = (named: Iterable<string>): string =>
+const prelude = (named: Iterable<string>, words: readonly Word[]): string =>
   `
 local redis = (function(real, now)
   local units = { EX = 1000, PX = 1, EXAT = 1000, PXAT = 1 }
@@ -21,10 +22,12 @@ local redis = (function(real, now)
     local time = start(kind) + word * units[kind]
     return string.format('%.0f', time > now and time + ${offsetMillis} or 1)
   end
+  ${/x(add|claim|autoclaim|pending)/i.test(words.join()) ? streamCommands : 'local streams = {}'}
   local function translated(call) return function(...)
     local words = { ... }
     local name = string.upper(words[1])
     ${scriptGuard(named)}
+    if streams[name] and #words > 4 then return streams[name](call, words) end
     if name == 'TIME' then return { tostring(math.floor(now / 1000)), tostring(now % 1000 * 1000) } end
     if queries[name] and #words == 2 then
       local time, kind = call('PEXPIRETIME', words[2]), queries[name]
@@ -45,6 +48,16 @@ local redis = (function(real, now)
   return setmetatable({ call = translated(real.call), pcall = translated(real.pcall) }, { __index = real })
 end)(redis, tonumber(table.remove(ARGV)));`.replace(/\s+/g, ' ');
 
+/** With their least and most words. The server must itself refuse any other number, since that aborts a MULTI. */
+const timedCommands: readonly (readonly [RegExp, number, number])[] = [
+  [/^TIME$/, 1, 1],
+  [/^P?(TTL|EXPIRETIME)$/, 2, 2],
+  [/^P?SETEX$/, 4, 4],
+  [/^(GETEX|P?EXPIRE(AT)?)$/, 3, Infinity],
+  [/^(SET|XADD)$/, 5, Infinity],
+  [/^X(CLAIM|AUTOCLAIM|PENDING)$/, 6, Infinity],
+];
+
 /** The command on the virtual clock, or `undefined` if it does not depend on time. */
 export function timed(
   name: string,
@@ -55,31 +68,34 @@ export function timed(
   if (/^EVAL(_RO)?$/.test(name))
     return [
       name,
-      String(words[1]).replace(/^(#!.*\n)?/, (first) => first + prelude(named)),
+      String(words[1]).replace(/^(#!.*\n)?/, (first) => first + prelude(named, words)),
       ...words.slice(2),
       now,
     ];
-  const isTimed =
-    name === 'SET' ? words.length > 4 : /^(TIME|GETEX|P?(TTL|SETEX|EXPIRE(AT|TIME)?))$/.test(name);
+  const isTimed = timedCommands.some(
+    ([names, least, most]) => names.test(name) && words.length >= least && words.length <= most,
+  );
   return isTimed
-    ? ['EVAL', `${prelude(named)} return redis.pcall(unpack(ARGV))`, 0, ...words, now]
+    ? ['EVAL', `${prelude(named, words)} return redis.pcall(unpack(ARGV))`, 0, ...words, now]
     : undefined;
 }
 
 const expiry = `
-local now, result = tonumber(ARGV[1]), { 0 }
+local real, now, result = redis, tonumber(ARGV[1]), { 0 }
+${stamping}
 for at = 2, #ARGV do
   redis.pcall('SELECT', ARGV[at])
   for _, key in ipairs(redis.call('KEYS', '*')) do
     local time = redis.call('PEXPIRETIME', key) - ${offsetMillis}
     if time > now and (result[1] == 0 or time < result[1]) then result[1] = time end
-    if time > 0 and time <= now then redis.call('DEL', key) table.insert(result, key) end
+    if time > 0 and time <= now then table.insert(result, { ARGV[at], key }) end
+    if redis.call('TYPE', key).ok == 'stream' then stampDeliveries(key) end
   end
 end
 return result`;
 
-/** Removes the keys that are due. The answer is the next deadline or 0, and then those keys. Keys with a real deadline stay. */
-export function expire(now: number, databases: Iterable<string>): readonly Word[] {
+/** Dates new deliveries, and answers with the next deadline or 0, and then the database and name of each key that is due. Keys with a real deadline stay. */
+export function findDue(now: number, databases: Iterable<string>): readonly Word[] {
   return ['EVAL', expiry, 0, now, ...databases];
 }
 

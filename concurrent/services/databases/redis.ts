@@ -1,9 +1,12 @@
 /** A real Redis server, from version 7 on. A connection of Lockstep's own resets the data, expires keys and ends blocking commands. */
+import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address } from '../network.ts';
 import { excerpt } from '../world.ts';
 import { databaseOf, databasesOf, stoppedScript } from './redis-scope.ts';
-import { expire, timed, timeoutOf } from './redis-time.ts';
+import { dumpScript, tablesOf } from './redis-tables.ts';
+import { findDue, timed, timeoutOf } from './redis-time.ts';
 import { encode, type Message, Reader, type Word } from './resp.ts';
 import {
   type Backlog,
@@ -18,7 +21,9 @@ import {
 const handshakes = /^(HELLO|AUTH|CLIENT|INFO|SELECT|QUIT)$/;
 /** These read the real clock, or do not have one answer for each request. */
 const unsupported =
-  /^(FCALL|HP?EXPIRE|H[GS]ETEX|MONITOR|P?SYNC|WAIT|MIGRATE|REPLICAOF|SLAVEOF|CLIENT (REPLY|PAUSE))/i;
+  /^(FCALL|HP?EXPIRE|H[GS]ETEX|MONITOR|P?SYNC|WAIT|MIGRATE|OBJECT IDLETIME|XINFO CONSUMERS|REPLICAOF|SLAVEOF|CLIENT (REPLY|PAUSE))/i;
+/** A deadline that passes within its own command would delete the key without the event. */
+const shortDeadlineMillis = 10;
 const marker = 'lockstep-poll';
 
 /** What the sessions of one run share. */
@@ -68,6 +73,11 @@ class RedisSession extends Session {
     return this.#last!.words.map(String);
   }
 
+  /** The last answer, as bytes. */
+  get answer(): readonly Buffer[] {
+    return this.#last!.words;
+  }
+
   async logIn(): Promise<void> {
     const { username, password } = this.#url;
     if (password)
@@ -83,7 +93,9 @@ class RedisSession extends Session {
         .map((word) => excerpt(word, 20));
       const text = excerpt([name, ...shown].join(' '));
       const start = async (): Promise<void> => {
-        if (unsupported.test(text) || bytes[0] !== '*'.charCodeAt(0))
+        const setsIdleTime =
+          name === 'XCLAIM' && words.slice(5).some((word) => /^(idle|time)$/i.test(String(word)));
+        if (unsupported.test(text) || setsIdleTime || bytes[0] !== '*'.charCodeAt(0))
           throw new Refusal('this command is not simulated');
         if (this.id === 0) await this.logIn();
         this.#isSubscriber ||= /^(\w*SUBSCRIBE|CLIENT TRACKING)/i.test(text);
@@ -149,7 +161,7 @@ class RedisSession extends Session {
       );
     if (/^(MULTI|EXEC|DISCARD|RESET)$/.test(name)) this.#isInTransaction = name === 'MULTI';
     const translated = timed(name, words, run);
-    run.hasNewDeadlines ||= translated !== undefined || name === 'EXEC';
+    run.hasNewDeadlines ||= translated !== undefined || name === 'EXEC' || name === 'XREADGROUP';
     this.result = '';
     this.send(encode(translated ?? this.#withVirtualTimeout(name, words)));
     // A subscription has one answer for each channel, and QUIT is complete when the connection has closed.
@@ -170,6 +182,20 @@ class RedisSession extends Session {
   }
 }
 
+/** Subscribers must get `expired` and no other event, so the key gets a short real deadline while events are off. */
+async function expire(admin: RedisSession, database: Word, key: Word): Promise<void> {
+  const setting = 'notify-keyspace-events';
+  await admin.ask('SELECT', database);
+  const [, events] = await admin.ask('CONFIG', 'GET', setting).catch(() => []);
+  if (events === '') return void (await admin.ask('DEL', key));
+  await admin.ask('MULTI');
+  if (events) await admin.ask('CONFIG', 'SET', setting, '');
+  await admin.ask('PEXPIRE', key, shortDeadlineMillis);
+  if (events) await admin.ask('CONFIG', 'SET', setting, events);
+  await admin.ask('EXEC');
+  while (Number(await admin.ask('EXISTS', key)) > 0) await sleep(shortDeadlineMillis);
+}
+
 export function openRedis(text: string): Server {
   const url = new URL(text);
   const address = { host: url.hostname.replace(/[[\]]/g, ''), port: `tcp ${url.port || 6379}` };
@@ -183,12 +209,17 @@ export function openRedis(text: string): Server {
       throw new Error('Redis 7 or later is needed');
   });
   const expireKeys = async (): Promise<string | undefined> => {
-    const [first, ...keys] = await admin.ask(...expire(run.clock.now(), run.named));
-    const time = Number(first);
+    const time = Number((await admin.ask(...findDue(run.clock.now(), run.named)))[0]);
+    const due = admin.answer.flatMap((key, at, all) =>
+      at > 0 && at % 2 === 0 ? [{ number: all[at - 1]!, key }] : [],
+    );
+    due.sort((a, b) => a.key.compare(b.key));
+    for (const { number, key } of due) await expire(admin, number, key);
+    const keys = due.map(({ key }) => key);
     run.hasNewDeadlines = false;
     cancelExpiry?.();
     cancelExpiry = time === 0 ? undefined : run.clock.at(time, expireKeys);
-    return keys.length === 0 ? undefined : `${excerpt(keys.sort().join(', '), 32)} expires`;
+    return keys.length === 0 ? undefined : `${excerpt(keys.join(', '), 32)} expires`;
   };
   return {
     name: 'redis',
@@ -217,6 +248,10 @@ export function openRedis(text: string): Server {
       run.hasNewDeadlines = true;
     },
     connect,
+    async tables() {
+      await admin.ask('EVAL', dumpScript, 0, database);
+      return tablesOf(admin.answer.map((word) => word.toString(isUtf8(word) ? 'utf8' : 'hex')));
+    },
     async areBlocked(sessions) {
       if (sessions.some(({ id }) => id === 0)) return false;
       const list = await admin.ask('CLIENT', 'LIST', 'ID', ...sessions.map(({ id }) => id));

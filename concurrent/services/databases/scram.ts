@@ -32,10 +32,16 @@ export class Scram {
     const [nonce, salt = '', rounds] = challenge.split(',').map((field) => field.slice(2));
     const id = `${salt} ${rounds} ${this.#password}`;
     if (!this.#keys.has(id))
-      this.#keys.set(id, pbkdf2Sync(this.#password, Buffer.from(salt, 'base64'), Number(rounds), 32, 'sha256'));
+      this.#keys.set(
+        id,
+        pbkdf2Sync(this.#password, Buffer.from(salt, 'base64'), Number(rounds), 32, 'sha256'),
+      );
     const key = hmac(this.#keys.get(id)!, 'Client Key');
     const last = `c=biws,r=${nonce}`;
-    const signature = hmac(createHash('sha256').update(key).digest(), `${this.#greeting},${challenge},${last}`);
+    const signature = hmac(
+      createHash('sha256').update(key).digest(),
+      `${this.#greeting},${challenge},${last}`,
+    );
     const proof = Buffer.from(key.map((byte, at) => byte ^ signature[at]!));
     return encode('p', `${last},p=${proof.toString('base64')}`);
   }

@@ -1,6 +1,7 @@
 /** What the bridge needs from a real database server, and the real connection that both protocols build on. */
 import net from 'node:net';
 import { show } from '../../data.ts';
+import type { Tables } from '../../oracles/generated.ts';
 import type { Address } from '../network.ts';
 
 /** A statement or command: the bytes after which a client may expect an answer. */
@@ -54,6 +55,10 @@ export interface Server {
   /** Begins a run, with the test's commands that clean the data. */
   reset(commands: string, run: RunContext): Promise<void>;
   connect(): Session;
+  /** All committed data. */
+  tables(): Promise<Tables>;
+  /** Lets all sequences continue from `sequenceMark`, until the next reset. */
+  markSequences?(): Promise<void>;
   /** Whether each of these sessions waits for something that only another session can do. If that is a commit which Lockstep holds back, it is made. */
   areBlocked(sessions: readonly Session[]): Promise<boolean>;
   /** Called when the server is at rest after a request. */

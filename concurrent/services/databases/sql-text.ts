@@ -13,7 +13,8 @@ export interface Token {
 }
 
 /** Space, a comment, the opening of a quotation, a word, or one character. */
-const lexeme = /([ \t-\r]+|--[^\n\r]*|\/\*)|(e?'|"|\$(?:[a-z_\x80-\uffff][\w\x80-\uffff]*)?\$)|[\w\x80-\uffff][\w$\x80-\uffff]*|./isy;
+const lexeme =
+  /([ \t-\r]+|--[^\n\r]*|\/\*)|(e?'|"|\$(?:[a-z_\x80-\uffff][\w\x80-\uffff]*)?\$)|[\w\x80-\uffff][\w$\x80-\uffff]*|./isy;
 
 /** The end of a comment or a quotation whose content begins at `from`. */
 function closing(sql: string, opening: string, from: number): number {
@@ -58,14 +59,21 @@ const omissions: readonly (readonly [RegExp, string])[] = [
 
 /** A statement for the report. `values` are those of its parameters. */
 export function shortened(sql: string, values: readonly string[] = []): string {
-  const filled = (text: string): string => text.replace(/\$(\d+)/g, (name, at) => values[at - 1] ?? name);
-  let line = excerpt(sql.slice(0, 10_000).replace(/('[^']*')|"(\w+)"|--.*/g, '$1$2'), Infinity).replace(/;$/, '');
+  const filled = (text: string): string =>
+    text.replace(/\$(\d+)/g, (name, at) => values[at - 1] ?? name);
+  let line = excerpt(
+    sql.slice(0, 10_000).replace(/('[^']*')|"(\w+)"|--.*/g, '$1$2'),
+    Infinity,
+  ).replace(/;$/, '');
   for (const [pattern, replacement] of omissions)
     if (filled(line).length > briefLength) line = line.replace(pattern, replacement);
   line = filled(line);
   if (line.length <= lengthMax) return line;
   const where = line.search(/ where /i);
   if (where < 0) return excerpt(line, lengthMax);
-  const head = excerpt(line.slice(0, where), Math.max(lengthMax / 2, lengthMax - (line.length - where)));
+  const head = excerpt(
+    line.slice(0, where),
+    Math.max(lengthMax / 2, lengthMax - (line.length - where)),
+  );
   return `${head} ${excerpt(line.slice(where), lengthMax - head.length)}`;
 }

@@ -13,7 +13,8 @@ export const keywords: Readonly<Record<string, string>> = {
 };
 
 /** Matches all SQL that may depend on time. The server understands it too. */
-export const timeWords = 'now|_timestamp|current_(time|date)|localtime|timeofday|today|tomorrow|yesterday|pg_sleep|uuidv7|age *[(]';
+export const timeWords =
+  'now|_timestamp|current_(time|date)|localtime|timeofday|today|tomorrow|yesterday|pg_sleep|uuidv7|age *[(]';
 const mentionsTime = new RegExp(timeWords, 'i');
 const functions = /^"?(now|(transaction|statement|clock)_timestamp)"?$/;
 
@@ -31,16 +32,25 @@ function hasOneArgument(tokens: readonly Token[], open: number): boolean {
 /** A use of the real clock that has no virtual twin. */
 function realReading(tokens: readonly Token[], at: number): string | undefined {
   const { word } = tokens[at]!;
-  const isCall = tokens[at + 1]?.word === '(' && !/^(table|into|exists|references)$/.test(tokens[at - 1]?.word ?? '');
+  const isCall =
+    tokens[at + 1]?.word === '(' &&
+    !/^(table|into|exists|references)$/.test(tokens[at - 1]?.word ?? '');
   if (isCall && /^(timeofday|uuidv7|pg_sleep\w*)$/.test(word)) return `${word}()`;
   if (isCall && word === 'age' && hasOneArgument(tokens, at + 1)) return 'age() with one argument';
   if (!/^'(now(\(\))?|today|tomorrow|yesterday)'$/.test(word)) return undefined;
   const around = [-1, 1, 2, 3].map((offset) => tokens[at + offset]?.word).join(' ');
-  return word.startsWith("'now") || /^(time\w*|date|zone|[<>]) |(: :|as) (time|date)/.test(around) ? word : undefined;
+  if (/: : (?!time|date)/.test(around)) return undefined;
+  return word.startsWith("'now") || /^(time\w*|date|zone|[<>]) |(: :|as) (time|date)/.test(around)
+    ? word
+    : undefined;
 }
 
 /** `onReal` is told what stays on the real clock. Strings are data, except a function's body and the SQL that it executes. */
-export function onVirtualClock(sql: string, onReal: (what: string) => void, isBody = false): string {
+export function onVirtualClock(
+  sql: string,
+  onReal: (what: string) => void,
+  isBody = false,
+): string {
   if (!mentionsTime.test(sql)) return sql;
   let [result, done] = ['', 0];
   const replace = (from: Token, to: Token, text: string): void => {
@@ -48,8 +58,11 @@ export function onVirtualClock(sql: string, onReal: (what: string) => void, isBo
     done = to.end;
   };
   for (const tokens of statementsOf(sql)) {
-    const head = tokens.slice(0, 4).map(({ word }) => word).join(' ');
-    const hasBody = /^(do |create (or replace )?(function|procedure) )/.test(head);
+    const head = tokens
+      .slice(0, 4)
+      .map(({ word }) => word)
+      .join(' ');
+    const hasBody = /^(do |create (or replace )?(function|procedure)\b)/.test(head);
     const executes = isBody && tokens.some(({ word }) => word === 'execute');
     for (const [at, token] of tokens.entries()) {
       const { word, text } = token;
@@ -67,7 +80,12 @@ export function onVirtualClock(sql: string, onReal: (what: string) => void, isBo
         replace(tokens[isQualified ? at - 2 : at]!, token, `${schema}.${text}`);
       else if (Object.hasOwn(keywords, word) && !isName)
         replace(token, token, `${schema}.${text}${after === '(' ? '' : '()'}`);
-      else if (isCode) replace(token, token, withinQuotes(text, (code) => onVirtualClock(code, onReal, true)));
+      else if (isCode)
+        replace(
+          token,
+          token,
+          withinQuotes(text, (code) => onVirtualClock(code, onReal, true)),
+        );
     }
   }
   return result + sql.slice(done);
@@ -83,7 +101,9 @@ function withinQuotes(text: string, rewrite: (code: string) => string): string {
 
 /** The reverse, also for a definition as the server prints it. */
 export function onRealClock(sql: string): string {
-  return sql.replace(new RegExp(`\\b${schema}\\."?(\\w+)"?(\\(\\))?`, 'g'), (_, name: string, call = '') =>
-    Object.hasOwn(keywords, name.toLowerCase()) ? name : name + call,
+  return sql.replace(
+    new RegExp(`\\b${schema}\\."?(\\w+)"?(\\(\\))?`, 'g'),
+    (_, name: string, call = '') =>
+      Object.hasOwn(keywords, name.toLowerCase()) ? name : name + call,
   );
 }

@@ -1,0 +1,261 @@
+/**
+ * `object: 'serial'`: the code is its own specification, as in Lincheck (Koval et al. 2023). A run passes if the same calls, made
+ * one at a time on a new subject, give its results and final data in some order that respects real time.
+ */
+import type { Operation } from '../../harness/consistency/history.ts';
+import { contentKey } from '../../harness/consistency/plain.ts';
+import { show, showCall } from '../data.ts';
+import { type Finding, unknown, violation } from '../finding.ts';
+import type { Call, Program } from '../run/events.ts';
+import type { Input, Recording } from '../run/recording.ts';
+import { excerpt } from '../services/world.ts';
+import { Generated, type Item } from './generated.ts';
+
+type Order = readonly Operation<Input>[];
+/** The calls follow each other at once, or each waits for the time at which it started, or ended, in the concurrent run. */
+type Timing = 'start' | 'end' | undefined;
+
+type Observed = Pick<Recording, 'history' | 'tables' | 'finding'>;
+
+/** The orders that are tried for one run, and the serial runs that are remembered. */
+const [ordersMax, rememberedMax] = [500, 5000];
+/** Before a violation, this many orders are repeated, each this often, to find generated values and chance. */
+const [probedMax, repeats] = [6, 3];
+/** Changes the milliseconds and the seconds of every time. */
+const shiftMillis = 1001;
+
+const resultsOf = (order: Order): readonly Item[] =>
+  order.map(({ input, output }) => [`${input.type}()`, output]);
+const rowsOf = ({ tables = {} }: Observed): readonly Item[] =>
+  Object.entries(tables).flatMap(([name, rows]) => rows.map((row): Item => [name, row]));
+const itemsOf = (run: Observed): readonly Item[] => [...resultsOf(run.history), ...rowsOf(run)];
+
+/**
+ * The orders that respect real time, that of the answers first. A call without a result may be left out. `isDead` rules out all
+ * orders that begin in some way.
+ */
+function* ordersOf(
+  left: Order,
+  isDead: (prefix: Order) => boolean,
+  prefix: Order = [],
+): Generator<Order> {
+  if (left.every(({ outcome }) => outcome !== 'ok') && !isDead(prefix)) yield prefix;
+  for (const next of left) {
+    if (isDead(prefix)) return;
+    const earlier = left.filter((other) => other.return < next.invoke);
+    if (earlier.some(({ outcome }) => outcome === 'ok')) continue;
+    yield* ordersOf(
+      left.filter((other) => other !== next && !earlier.includes(other)),
+      isDead,
+      [...prefix, next],
+    );
+  }
+}
+
+export class Serial {
+  readonly #run: (program: Program) => Promise<Recording>;
+  readonly #remembered = new Map<string, Observed>();
+  readonly #generated = new Generated();
+
+  /** `run` plays a program under the default schedule. */
+  constructor(run: (program: Program) => Promise<Recording>) {
+    this.#run = run;
+  }
+
+  get remarks(): readonly string[] {
+    const fields = [...this.#generated.fields].sort().join(', ');
+    return fields === ''
+      ? []
+      : [`These values are generated, and were not compared: ${excerpt(fields, 400)}.`];
+  }
+
+  /** What it cannot decide becomes the run's doubt, so that the search goes on. */
+  async check(actual: Recording): Promise<Finding | undefined> {
+    if (actual.history.some(({ output }) => output !== undefined) || rowsOf(actual).length > 0)
+      actual.tried.add('object');
+    if (actual.tables === undefined)
+      actual.remarks.push(
+        "Without env.database, 'serial' compares only results. Read the final state with finalCalls.",
+      );
+    const finding = await this.#decide(actual);
+    if (finding?.verdict !== 'unknown') return finding;
+    actual.doubt ??= finding;
+    return undefined;
+  }
+
+  async #decide(actual: Recording): Promise<Finding | undefined> {
+    const tried = await this.#search(actual, undefined);
+    if (tried === undefined) return undefined;
+    let isSteady = true;
+    const closest = await this.#closest(actual, tried);
+    for (const order of closest)
+      for (let round = 1; round <= repeats; round++)
+        isSteady = (await this.#probe(actual, order, round)) && isSteady;
+    const hasTimePassed = actual.endMillis > actual.startMillis;
+    for (const timing of hasTimePassed ? ([undefined, 'start', 'end'] as const) : [undefined]) {
+      const orders = await this.#search(actual, timing);
+      if (orders === undefined) return undefined;
+      if (orders.length >= ordersMax)
+        return unknown(
+          'limit',
+          `A run has more than ${ordersMax} serial orders. Use fewer clients or calls.`,
+        );
+      for (const order of orders) {
+        const { finding } = await this.#observe(actual, order, timing);
+        if (finding?.verdict === 'unknown') return finding;
+      }
+    }
+    if (!isSteady)
+      return unknown(
+        'not repeatable',
+        "The same calls, one at a time, give different results or data, so 'serial' cannot check them. Use atEnd.",
+      );
+    const [order = []] = await this.#closest(actual, tried);
+    const serial = await this.#observe(actual, order, undefined);
+    if (actual.hasDelayed && !this.#agree(serial, await this.#observe(actual, order, 'end')))
+      return unknown(
+        'limit',
+        "The results depend on time, and 'serial' cannot tell when a delayed call took effect. Set earlyTimersMax: 0.",
+      );
+    return violation('not serial', this.#explain(actual, order, serial));
+  }
+
+  /** Returns the orders that were tried, unless one of them fits. */
+  async #search(actual: Recording, timing: Timing): Promise<readonly Order[] | undefined> {
+    const tried: Order[] = [];
+    let dead: Order | undefined;
+    const isDead = (prefix: Order): boolean =>
+      dead?.every((call, at) => prefix[at] === call) === true;
+    for (const order of ordersOf(actual.history, isDead)) {
+      const serial = await this.#observe(actual, order, timing);
+      const fits = (): boolean =>
+        this.#firstMismatch(order, serial) < 0 && this.#rowDifferences(actual, serial).length === 0;
+      if (tried.length === 0 && !fits()) await this.#probe(actual, order, 1);
+      if (fits()) return undefined;
+      const at = this.#firstMismatch(order, serial);
+      dead = at < 0 ? undefined : order.slice(0, at + 1);
+      if (tried.push(order) >= ordersMax) break;
+    }
+    return tried;
+  }
+
+  /** The orders that explain the most results, and then the most rows. */
+  async #closest(actual: Recording, orders: readonly Order[]): Promise<readonly Order[]> {
+    const rated = [];
+    for (const order of orders) {
+      const serial = await this.#observe(actual, order, undefined);
+      const at = this.#firstMismatch(order, serial);
+      rated.push({
+        order,
+        calls: at < 0 ? 0 : order.length - at,
+        rows: this.#rowDifferences(actual, serial).length,
+      });
+    }
+    return rated
+      .sort((a, b) => a.calls - b.calls || a.rows - b.rows)
+      .slice(0, probedMax)
+      .map(({ order }) => order);
+  }
+
+  /** Learns which values are generated. Returns whether everything else repeats. */
+  async #probe(actual: Recording, order: Order, round: number): Promise<boolean> {
+    const usual = await this.#observe(actual, order, undefined);
+    const other = await this.#observe(actual, order, undefined, { seed: round, hasTicks: true });
+    this.#generated.learnFromRepeat(itemsOf(usual), itemsOf(other));
+    if (usual.tables !== undefined) {
+      const marked = await this.#observe(actual, order, undefined, {
+        seed: 0,
+        marksSequences: true,
+      });
+      this.#generated.learnFromSequences(itemsOf(usual), itemsOf(marked));
+    }
+    return this.#agree(usual, other);
+  }
+
+  async #observe(
+    actual: Recording,
+    order: Order,
+    timing: Timing,
+    variant: Omit<Program, 'clients'> = { seed: 0 },
+  ): Promise<Observed> {
+    const pause = (until: number): Omit<Call, 'id'>[] =>
+      until > 0 ? [{ type: '', args: {}, until }] : [];
+    const calls = [
+      ...pause(variant.seed && actual.startMillis + variant.seed * shiftMillis),
+      ...order.flatMap(({ input }) => [
+        ...pause(timing ? actual.times.get(input)![timing] : 0),
+        {
+          type: input.type,
+          args: Object.fromEntries(
+            actual.argumentsOf.get(input)!.map((value, at) => [at, { value }]),
+          ),
+        },
+      ]),
+      ...pause(timing ? actual.endMillis : 0),
+    ].map((call, at): Call => ({ ...call, id: at + 1 }));
+    const key = contentKey([
+      variant,
+      order.map(({ input }) => input),
+      calls.map(({ until }) => until),
+    ]);
+    if (!this.#remembered.has(key)) {
+      if (this.#remembered.size >= rememberedMax) this.#remembered.clear();
+      const { history, tables, finding } = await this.#run({ ...variant, clients: [calls] });
+      this.#remembered.set(key, { history, tables, finding });
+    }
+    return this.#remembered.get(key)!;
+  }
+
+  #agree(one: Observed, other: Observed): boolean {
+    return (
+      this.#firstMismatch(one.history, other) < 0 && this.#rowDifferences(one, other).length === 0
+    );
+  }
+
+  /** The position of the first call with another result, or -1. An indeterminate call fits any. */
+  #firstMismatch(order: Order, { history }: Observed): number {
+    const known = history.map((call, at) => (order[at]?.outcome === 'info' ? order[at] : call));
+    const [wanted, got] = [order, known].map((calls) => this.#generated.results(resultsOf(calls)));
+    return order.findIndex(
+      ({ outcome }, at) => outcome !== known[at]?.outcome || wanted![at] !== got![at],
+    );
+  }
+
+  #rowDifferences(actual: Observed, serial: Observed): readonly string[] {
+    if (actual.tables !== undefined && serial.tables === undefined) return ['the run does not end'];
+    const surplus = new Map<string, number>();
+    for (const [run, sign] of [
+      [actual, 1],
+      [serial, -1],
+    ] as const)
+      for (const row of this.#generated.rows(rowsOf(run)))
+        surplus.set(row, (surplus.get(row) ?? 0) + sign);
+    return [...surplus]
+      .filter(([, count]) => count !== 0)
+      .map(
+        ([row, count]) =>
+          `${count > 0 ? 'this run' : 'that order'} leaves ${Math.abs(count)} more of ${excerpt(row, 200)}`,
+      );
+  }
+
+  #explain(actual: Recording, order: Order, serial: Observed): string {
+    const outcomeOf = (call: Operation | undefined): string =>
+      call === undefined
+        ? 'never returns'
+        : call.outcome === 'ok'
+          ? `returns ${show(call.output)}`
+          : 'throws';
+    const wrong = this.#firstMismatch(order, serial);
+    const calls = order.map((call, at) => {
+      const text = `${showCall(call.input.type, actual.argumentsOf.get(call.input)!)} of ${call.process}`;
+      return at === wrong
+        ? `${text} ${outcomeOf(serial.history[at])}, but in this run it ${outcomeOf(call)}`
+        : text;
+    });
+    return [
+      'No serial order of these calls gives the same results and data. The closest is:',
+      ...calls,
+      ...this.#rowDifferences(actual, serial).slice(0, 10),
+    ].join('\n  ');
+  }
+}

@@ -1,0 +1,103 @@
+/** The habits of drivers and libraries raise no alarm, and hide no bug. */
+import { once } from 'node:events';
+import http from 'node:http';
+import http2 from 'node:http2';
+import https from 'node:https';
+import { text } from 'node:stream/consumers';
+import { expect, test } from 'vitest';
+import type { Env, HostFault } from '../../concurrent/concurrent.ts';
+import { check, simulate, sleep, summary } from './support.ts';
+
+function withApi(act: (env: Env) => Promise<unknown>, faults: readonly HostFault[] = []) {
+  const main = () => http.createServer((_, response) => response.end()).listen(80);
+  return check({
+    create: (env) => env.host('api', main, { faults }).then(() => ({ act: () => act(env) })),
+    calls: { act: {} },
+    clients: 2,
+    callsMax: 1,
+    runs: 25,
+    shrink: false,
+    ...(faults.length > 0 && { earlyTimersMax: 0 }),
+  });
+}
+
+const giveUp = (error: Error) => () =>
+  Promise.race([fetch('http://api/'), sleep(2000).then(() => Promise.reject(error))]);
+
+test.each<[HostFault[]]>([[[]], [['partition']]])(
+  'an error after a delay is indeterminate in any wording, and is named (%j)',
+  async (faults) => {
+    expect(await withApi(giveUp(new Error('no luck')), faults)).toMatchObject({
+      verdict: 'ok',
+      remarks: expect.arrayContaining([expect.stringContaining('no luck')]),
+    });
+  },
+);
+
+test('so is an error after a crashed host has refused the connection', async () => {
+  const act = () => fetch('http://api/').catch(() => Promise.reject(new Error('no luck')));
+  expect(summary(await withApi(act, ['crash']))).toBe('[ok]');
+});
+
+test.each([
+  new TypeError('a mistake'),
+  Object.assign(new Error('a duplicate key'), { code: '23505' }),
+])('a delay does not explain %s', async (error) => {
+  expect((await withApi(giveUp(error))).kind).toBe('unexpected error');
+});
+
+test('a cache that fills in the first runs is ok, but a violation in those runs is not', async () => {
+  let calls = 0;
+  const warming = await withApi((env) => env.work().then(() => ++calls < 7 && env.work()));
+  expect([warming.verdict, warming.remarks?.[0]]).toEqual([
+    'ok',
+    expect.stringContaining('began again'),
+  ]);
+  calls = 0;
+  expect(
+    (await withApi((env) => env.work().then(() => env.assert(++calls !== 7, 'cold')))).kind,
+  ).toBe('not repeatable');
+});
+
+test('in some runs a step takes a millisecond', async () => {
+  const result = await withApi(async (env) => {
+    const start = Date.now();
+    await env.work();
+    env.assert(Date.now() === start, 'later');
+  });
+  expect(summary(result)).toMatch(/^\[violation].*each step takes a millisecond/s);
+});
+
+test('node:https reaches a host', async () => {
+  const result = await simulate(async (env) => {
+    const answer: http.RequestListener = ({ url }, response) => response.end(url);
+    await env.host('plain', () => http.createServer(answer).listen(443));
+    await env.host('secure', () => https.createServer(answer).listen(443));
+    for (const host of ['plain', 'secure', 'secure'])
+      for (const options of [{}, { agent: new https.Agent() }])
+        expect(
+          await text((await once(https.get(`https://${host}/a`, options), 'response'))[0]),
+        ).toBe('/a');
+  });
+  expect(result).toBe('[ok]');
+});
+
+test('the static methods of a wrapped class are requests', async () => {
+  class Model {
+    id = 1;
+    static find = async () => new Model();
+  }
+  expect(await simulate((env) => env.wrap('Model', Model).find())).toBe('[ok]');
+  expect(await simulate(async (env) => new (env.wrap('Model', Model))())).toMatch(
+    /^\[unknown] new Model/,
+  );
+});
+
+test('what is not supported is unknown, with advice that applies', async () => {
+  expect(await simulate((env) => env.database('mysql://127.0.0.1/x', { reset: '' }))).toMatch(
+    /^\[unknown].*mysql.*wrap each connection/,
+  );
+  expect(summary(await withApi(async () => once(http2.connect('http://api'), 'connect')))).toMatch(
+    /^\[unknown] HTTP\/2/,
+  );
+});

@@ -3,8 +3,9 @@ import { once } from 'node:events';
 import http from 'node:http';
 import http2 from 'node:http2';
 import https from 'node:https';
+import { createRequire } from 'node:module';
 import { text } from 'node:stream/consumers';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import type { Env, HostFault } from '../../concurrent/concurrent.ts';
 import { check, simulate, sleep, summary } from './support.ts';
 
@@ -48,7 +49,7 @@ test.each([
 
 test('a cache that fills in the first runs is ok, but a violation in those runs is not', async () => {
   let calls = 0;
-  const warming = await withApi((env) => env.work().then(() => ++calls < 7 && env.work()));
+  const warming = await withApi((env) => env.work().then(() => (++calls < 7 ? env.work() : undefined)));
   expect([warming.verdict, warming.remarks?.[0]]).toEqual([
     'ok',
     expect.stringContaining('began again'),
@@ -100,4 +101,41 @@ test('what is not supported is unknown, with advice that applies', async () => {
   expect(summary(await withApi(async () => once(http2.connect('http://api'), 'connect')))).toMatch(
     /^\[unknown] HTTP\/2/,
   );
+});
+
+/** Stands in for a module of a package that the project does not install. */
+function install<T>(path: string, exports: T): T {
+  const { cache } = createRequire(import.meta.url);
+  cache[path] = { exports } as NodeJS.Module;
+  onTestFinished(() => void Reflect.deleteProperty(cache, path));
+  return exports;
+}
+
+test("other calls may run while bcrypt's addon hashes", async () => {
+  const addon = install('/bcrypt/bcrypt.node', { encrypt(..._: unknown[]) {}, encrypt_sync: (word: string) => `#${word}` });
+  const create = (env: Env) => {
+    const users: unknown[] = [];
+    return {
+      async signUp() {
+        if (users.length === 0) users.push(await new Promise((done) => addon.encrypt('a', (_: unknown, hash: string) => done(hash))));
+        env.assert(users.length === 1, users.join());
+      },
+    };
+  };
+  expect((await check({ create, calls: { signUp: {} }, clients: 2 })).kind).toBe('assert #a,#a');
+});
+
+test("each host has its own copy of undici's global agent", async () => {
+  class Agent {
+    dispatch(): Agent { return this; }
+  }
+  install('/undici/lib/dispatcher/agent.js', Agent);
+  // This makes Node install its own global agent, as importing undici would.
+  new Response();
+  const dispatch = () => Reflect.get(globalThis, Symbol.for('undici.globalDispatcher.1')).dispatch();
+  const result = await simulate(async (env) => {
+    const [a, b] = [await env.host('a', dispatch), await env.host('b', dispatch)];
+    expect([a.app === b.app, a.app === (await a.call(dispatch))]).toEqual([false, true]);
+  });
+  expect(result).toBe('[ok]');
 });

@@ -102,7 +102,7 @@ export class Bridge {
           (cause) => (cause instanceof Refusal ? Promise.reject(cause) : () => fail(cause)),
         ),
       );
-      this.#perform('the reset', async () => this.#world.step(noCall, await outcome));
+      this.#perform('the reset', async () => void this.#world.step(noCall, await outcome));
     });
   }
 

@@ -1,7 +1,7 @@
 /** The bounds of the search and of shrinking do not hide a bug. */
 import { describe, expect, test } from 'vitest';
 import type { Env } from '../../concurrent/concurrent.ts';
-import { check, sleep, summary } from './support.ts';
+import { check, sleep, specFile, summary } from './support.ts';
 
 async function work(env: Env, times: number): Promise<void> {
   for (let done = 0; done < times; done++) await env.work();
@@ -133,6 +133,18 @@ describe('a limit is not a violation', () => {
       },
     });
     expect(summary(await check({ ...once, create }))).toMatch(/^\[unknown].*new requests/);
+  });
+
+  test('for many unlogged steps', async () => {
+    const reading = (time: number, more = {}) =>
+      check({
+        create: (env) => ({ act: () => env.work().then(() => env.step('Read', time)) }),
+        scenario: [[{ type: 'act' }], [{ type: 'act' }]],
+        spec: { file: specFile('Ticks'), unlogged: ['Tick'], ...more },
+      }).then(summary);
+    expect(await reading(7)).toMatch(/^\[unknown].*unloggedMax/);
+    expect(await reading(500)).toMatch(/^\[unknown].*unloggedMax/);
+    expect(await reading(500, { unloggedMax: 500 })).toBe('[ok]');
   });
 
   test('for background work that outlasts the wait before atEnd', async () => {

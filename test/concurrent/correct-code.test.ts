@@ -49,7 +49,9 @@ test.each([
 
 test('a cache that fills in the first runs is ok, but a violation in those runs is not', async () => {
   let calls = 0;
-  const warming = await withApi((env) => env.work().then(() => (++calls < 7 ? env.work() : undefined)));
+  const warming = await withApi((env) =>
+    env.work().then(() => (++calls < 7 ? env.work() : undefined)),
+  );
   expect([warming.verdict, warming.remarks?.[0]]).toEqual([
     'ok',
     expect.stringContaining('began again'),
@@ -112,12 +114,20 @@ function install<T>(path: string, exports: T): T {
 }
 
 test("other calls may run while bcrypt's addon hashes", async () => {
-  const addon = install('/bcrypt/bcrypt.node', { encrypt(..._: unknown[]) {}, encrypt_sync: (word: string) => `#${word}` });
+  const addon = install('/bcrypt/bcrypt.node', {
+    encrypt(..._: unknown[]) {},
+    encrypt_sync: (word: string) => `#${word}`,
+  });
   const create = (env: Env) => {
     const users: unknown[] = [];
     return {
       async signUp() {
-        if (users.length === 0) users.push(await new Promise((done) => addon.encrypt('a', (_: unknown, hash: string) => done(hash))));
+        if (users.length === 0)
+          users.push(
+            await new Promise((done) =>
+              addon.encrypt('a', (_: unknown, hash: string) => done(hash)),
+            ),
+          );
         env.assert(users.length === 1, users.join());
       },
     };
@@ -127,12 +137,15 @@ test("other calls may run while bcrypt's addon hashes", async () => {
 
 test("each host has its own copy of undici's global agent", async () => {
   class Agent {
-    dispatch(): Agent { return this; }
+    dispatch(): Agent {
+      return this;
+    }
   }
   install('/undici/lib/dispatcher/agent.js', Agent);
   // This makes Node install its own global agent, as importing undici would.
   new Response();
-  const dispatch = () => Reflect.get(globalThis, Symbol.for('undici.globalDispatcher.1')).dispatch();
+  const dispatch = () =>
+    Reflect.get(globalThis, Symbol.for('undici.globalDispatcher.1')).dispatch();
   const result = await simulate(async (env) => {
     const [a, b] = [await env.host('a', dispatch), await env.host('b', dispatch)];
     expect([a.app === b.app, a.app === (await a.call(dispatch))]).toEqual([false, true]);

@@ -4,7 +4,7 @@ import { realProcess } from '../../control/globals.ts';
 import { PostgresClock } from './postgres-clock.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
 import { countRows, markSequences, readTables } from './postgres-tables.ts';
-import type { RunContext, Server } from './server.ts';
+import type { RunContext, Server, Session } from './server.ts';
 
 /** `pg` is an optional peer dependency. Node's own `require` loads it, whatever the test runner mocks. */
 function clientFor(url: string): Client {
@@ -33,6 +33,35 @@ const blockersQuery = {
   name: 'blockers',
   text: 'select id, pg_blocking_pids(id) || pg_safe_snapshot_blocking_pids(id) as blockers from unnest($1::int[]) id',
 };
+
+async function areBlocked(
+  admin: Client,
+  sessions: readonly PostgresSession[],
+  busy: readonly Session[],
+): Promise<boolean> {
+  if (busy.some(({ id }) => id === 0)) return false;
+  const ask = async (): Promise<boolean> => {
+    const { rows } = await admin.query({
+      ...blockersQuery,
+      values: [busy.map(({ id }) => id)],
+    });
+    // The waiter has its snapshot by now. With a second waiter, the server would choose their order.
+    const holder = sessions.find(
+      ({ id, isUncommitted }) =>
+        isUncommitted && rows.some(({ blockers }) => blockers.includes(id)),
+    );
+    holder?.commit();
+    return (
+      holder === undefined &&
+      areStuck(
+        rows,
+        sessions.map(({ id }) => id),
+      )
+    );
+  };
+  // The rows of one answer are not one snapshot.
+  return (await ask()) && (busy.length === 1 || ask());
+}
 
 const settingsQuery = `select usename as "superuser" from pg_user where usename = current_user and usesuper;
   select name from pg_settings where name ~ '^(lock|statement|transaction|idle_in_transaction_session)_timeout$' and setting <> '0'`;
@@ -86,30 +115,7 @@ export function openPostgres(url: string): Server {
       sessions.push(new PostgresSession(address, settings, run));
       return sessions.at(-1)!;
     },
-    async areBlocked(busy) {
-      if (busy.some(({ id }) => id === 0)) return false;
-      const ask = async (): Promise<boolean> => {
-        const { rows } = await admin.query({
-          ...blockersQuery,
-          values: [busy.map(({ id }) => id)],
-        });
-        // The waiter has its snapshot by now. With a second waiter, the server would choose their order.
-        const holder = sessions.find(
-          ({ id, isUncommitted }) =>
-            isUncommitted && rows.some(({ blockers }) => blockers.includes(id)),
-        );
-        holder?.commit();
-        return (
-          holder === undefined &&
-          areStuck(
-            rows,
-            sessions.map(({ id }) => id),
-          )
-        );
-      };
-      // The rows of one answer are not one snapshot.
-      return (await ask()) && (busy.length === 1 || ask());
-    },
+    areBlocked: (busy) => areBlocked(admin, sessions, busy),
     kill: ({ id }) => admin.query('select pg_terminate_backend($1)', [id]),
     tables: () => readTables(admin),
     markSequences: async () => void undo.push(await markSequences(admin)),

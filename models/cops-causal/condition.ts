@@ -2,13 +2,13 @@
 import {
   type Access,
   type Condition,
+  checkIsolation,
   type Transaction,
   type TransactionalHistory,
   toHistory,
   type World,
 } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/cops-causal/message.ts';
-import { judgeAt } from '../lib/transactions/judge.ts';
 
 /** Each session is a process. A put without a reply is outside its session, since later operations do not depend on it. */
 export function transactionsOf({ history }: World): TransactionalHistory {
@@ -30,5 +30,5 @@ export function transactionsOf({ history }: World): TransactionalHistory {
 
 export const causal: Condition = {
   name: 'causally consistent',
-  judge: ({ world }) => judgeAt('causal', transactionsOf(world)),
+  judge: ({ world }) => checkIsolation('causal', transactionsOf(world)),
 };

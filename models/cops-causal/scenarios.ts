@@ -1,6 +1,7 @@
 /** Scenarios of COPS: the anomalies that it prevents, and the one that it allows. */
 import {
   arrive,
+  checkIsolation,
   cut,
   type FinishedRun,
   type Moves,
@@ -10,7 +11,6 @@ import {
   work,
 } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/cops-causal/message.ts';
-import { judgeAt } from '../lib/transactions/judge.ts';
 import { transactionsOf } from './condition.ts';
 import { get, getAll, put } from './workload.ts';
 
@@ -72,7 +72,7 @@ export const scenarios: readonly Scenario[] = [
     .play(get('alice', 'comment'), east, get('bob', 'photo'), west)
     .expect(reads, 'alice: nothing; bob: nothing')
     .expect(
-      ({ world }) => judgeAt('strong-session-serializable', transactionsOf(world)).verdict,
+      ({ world }) => checkIsolation('strong-session-serializable', transactionsOf(world)).verdict,
       'violation',
     ),
 ];

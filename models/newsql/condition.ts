@@ -1,6 +1,7 @@
 /** What clients must have seen, and what must hold when the faults have stopped. */
 import {
   type Condition,
+  checkIsolation,
   openOperations,
   played,
   type RecordedOperation,
@@ -10,7 +11,7 @@ import {
 import type { Key, Value } from '../../impl/lib/transactions/keys.ts';
 import type { Operation } from '../../impl/newsql/newsql.ts';
 import { rowsAt } from '../../impl/newsql/versions.ts';
-import { judgeAt, transactionsOf } from '../lib/transactions/judge.ts';
+import { transactionsOf } from '../lib/transactions/judge.ts';
 import { type Leading, layoutOf, leadersIn } from './layout.ts';
 import { untilAnswered } from './moves.ts';
 import { everything, transaction } from './workload.ts';
@@ -43,7 +44,7 @@ export function historyOf(world: World, stored?: ReadonlyMap<Key, Value>): Trans
 
 export const strictlySerializable: Condition = {
   name: 'strictly serializable',
-  judge: ({ world }) => judgeAt('strict-serializable', historyOf(world)),
+  judge: ({ world }) => checkIsolation('strict-serializable', historyOf(world)),
 };
 
 /** Describes what an idle leader still holds. */
@@ -87,6 +88,6 @@ export function settled(before: World): string | undefined {
   if (leaders.length < layoutOf(world).options.shards.length) return 'a shard has no leader';
   const newest = { reads: [{ from: '', to: '~' }], timestamp: Number.POSITIVE_INFINITY };
   const rows = leaders.flatMap(({ state }) => rowsAt(state.versions, newest, 1e9) ?? []);
-  const result = judgeAt('strict-serializable', historyOf(world, new Map(rows)));
+  const result = checkIsolation('strict-serializable', historyOf(world, new Map(rows)));
   return result.verdict === 'violation' ? `with the final rows, ${result.words}` : undefined;
 }

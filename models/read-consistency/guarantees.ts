@@ -6,15 +6,13 @@ import {
   type Access,
   type Condition,
   type ConditionVerdict,
-  explainWitness,
+  checkIsolation,
   type FinishedRun,
-  judgeTransactions,
   type LevelName,
   type RecordedOperation,
   type Transaction,
   type TransactionalHistory,
   toHistory,
-  transactionalLevels,
 } from 'lockstep/model';
 import type { Level, Operation, Output } from '../../impl/read-consistency/message.ts';
 import { levels } from './workload.ts';
@@ -61,16 +59,9 @@ export function judgeLevel(
   const isRead = readsAt(level, ...promise.with);
   if (!history.some(readsAt(level))) return { verdict: 'ok' };
   const judged = transactionsOf(history, (entry) => isWrite(entry) || isRead(entry));
-  const { levels: verdicts, compiled } = judgeTransactions(judged);
-  const verdict = verdicts[promise.is];
+  const verdict = checkIsolation(promise.is, judged);
   if (verdict.verdict !== 'violation') return verdict;
-  const by = verdict.by === undefined ? verdict : verdicts[verdict.by];
-  const witness = by.verdict === 'violation' ? by.witness : undefined;
-  const why =
-    witness === undefined || compiled === undefined
-      ? 'no order of the writes explains the reads'
-      : explainWitness(judged, compiled, witness);
-  const words = `${level}: ${transactionalLevels[promise.is].promise}\n${why}`;
+  const words = verdict.words.replace(promise.is, level);
   return { verdict: 'violation', broken: `${level} reads`, words };
 }
 

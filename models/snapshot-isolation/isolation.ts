@@ -1,10 +1,10 @@
 /** The client history, checked at the level that the store guaranteed. The operator's choice of mode is in its log. */
-import type { Condition, LevelName, World } from 'lockstep/model';
+import { type Condition, checkIsolation, type LevelName, type World } from 'lockstep/model';
 import type { Value } from '../../impl/lib/transactions/keys.ts';
 import { storeName } from '../../impl/lib/transactions/message.ts';
 import type { LogRecord, Mode, Store } from '../../impl/snapshot-isolation/store.ts';
 import { latest } from '../../impl/snapshot-isolation/versions.ts';
-import { type Contents, judgeAt, transactionsOf } from '../lib/transactions/judge.ts';
+import { type Contents, transactionsOf } from '../lib/transactions/judge.ts';
 import { settingOf } from './scopes.ts';
 
 /** Whether the order of transactions respects real time, as far as the level requires it. */
@@ -21,7 +21,7 @@ export function isolation(levels: Readonly<Record<Mode, LevelName>> = guaranteed
     judge({ world }) {
       const mode = modeOf(world);
       if (mode === undefined) return { verdict: 'ok' };
-      return judgeAt(levels[mode], transactionsOf(world, contentsOf(world)));
+      return checkIsolation(levels[mode], transactionsOf(world, contentsOf(world)));
     },
   };
 }

@@ -1,8 +1,8 @@
 /** Checks the clients' history against an isolation level. */
-import type { Condition, LevelName } from 'lockstep/model';
+import { type Condition, checkIsolation, type LevelName } from 'lockstep/model';
 import { storeName } from '../../impl/lib/transactions/message.ts';
 import type { Store } from '../../impl/two-phase-locking/store.ts';
-import { judgeAt, transactionsOf } from '../lib/transactions/judge.ts';
+import { transactionsOf } from '../lib/transactions/judge.ts';
 import { settingOf } from './scopes.ts';
 
 const guaranteed = {
@@ -17,7 +17,7 @@ export function isolation(level?: LevelName): Condition {
     judge({ world }) {
       const store = world.nodes.get(storeName)?.state as Store | undefined;
       const { keys, isolation } = settingOf(world);
-      return judgeAt(
+      return checkIsolation(
         level ?? guaranteed[isolation],
         transactionsOf(world, { keys, stored: store?.data }),
       );

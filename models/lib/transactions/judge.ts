@@ -3,35 +3,16 @@
  * attempted. No client sees the reads of a rejected attempt.
  */
 import {
-  type ConditionVerdict,
-  explainWitness,
   type Access as JudgedAccess,
-  judgeTransactions,
-  type LevelName,
   type RecordedOperation,
   type Transaction,
   type TransactionalHistory,
   toHistory,
-  transactionalLevels,
   type World,
 } from 'lockstep/model';
 import type { Operation, Output } from '../../../impl/lib/transactions/client.ts';
 import { isIn, type Key, type Value } from '../../../impl/lib/transactions/keys.ts';
 import type { Access } from '../../../impl/lib/transactions/message.ts';
-
-export function judgeAt(level: LevelName, history: TransactionalHistory): ConditionVerdict {
-  const { levels: verdicts, compiled } = judgeTransactions(history);
-  const verdict = verdicts[level];
-  if (verdict.verdict !== 'violation') return verdict;
-  const by = verdict.by === undefined ? verdict : verdicts[verdict.by];
-  const witness = 'witness' in by ? by.witness : undefined;
-  const why =
-    witness === undefined || compiled === undefined
-      ? 'no order of the transactions explains what they saw'
-      : explainWitness(history, compiled, witness);
-  const words = `${level}: ${transactionalLevels[level].promise}\n${why}`;
-  return { verdict: 'violation', broken: level, words };
-}
 
 /** Lists or registers: whichever the first operation that writes is about. */
 export function kindOf(world: World): TransactionalHistory['model'] | undefined {

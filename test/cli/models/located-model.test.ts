@@ -9,3 +9,12 @@ test('code that two protocols share belongs to the implementation of both', asyn
     );
   }
 });
+
+test.each([
+  ['raft', 'impl/raft/node/', true],
+  ['paxos', 'impl/paxos/single-decree/', true],
+  ['tls', 'impl/tls/wire/', false],
+])('a subfolder counts if the model runs it: %s, %s', async (name, folder, counts) => {
+  const { project } = await locateModel(name);
+  expect(project.sources?.some((path) => path.startsWith(folder))).toBe(counts);
+});

@@ -1,4 +1,6 @@
 /** What a specification and its configuration name, in the terms of the `Spec` interface. */
+
+import { writesOfAction } from './compile/reads.ts';
 import { otherConjuncts } from './extra-conjuncts.ts';
 import type { Definition, Expr } from './semantics/ir.ts';
 import { definitionLevel } from './semantics/levels.ts';
@@ -40,10 +42,18 @@ function actionInfos(
   definitions: ReadonlyMap<string, Definition>,
 ): ReadonlyMap<string, ActionInfo> {
   return new Map(
-    [...definitions].map(([name, { parameters, span }]) => [
-      name,
-      { name, parameters: parameters.map((parameter) => parameter.name), span },
-    ]),
+    [...definitions].map(([name, definition]) => {
+      const { parameters, span } = definition;
+      let written: readonly number[] | undefined;
+      const writes = (): readonly number[] => {
+        written ??= writesOfAction(definition);
+        return written;
+      };
+      return [
+        name,
+        { name, parameters: parameters.map((parameter) => parameter.name), span, writes },
+      ];
+    }),
   );
 }
 

@@ -60,9 +60,9 @@ export class CandidateStates {
     const [before, after] = [this.#seen(step.before), this.#seen(step.after)];
     const paths = new Map<State, Path>();
     const nothingSeen = before.every((value, i) => value === after[i]);
-    if (nothingSeen)
-      for (const state of this.#states) paths.set(state, { actions: [], path: [state] });
     const readings = this.#session.readingsOf(step);
+    if (nothingSeen && (step.ignored || !readings.every((actions) => this.#isHidden(actions))))
+      for (const state of this.#states) paths.set(state, { actions: [], path: [state] });
     const violations = readings.flatMap((actions) => this.#follow(actions, after, paths));
     const [first] = paths.values();
     const [violation] = violations;
@@ -74,6 +74,19 @@ export class CandidateStates {
     const { actions, path } = first;
     explained.push(actions.length === 0 ? { kind: 'stutter' } : { kind: 'actions', actions, path });
     return this.#keep([...paths.keys()]);
+  }
+
+  /**
+   * Whether the actions change only hidden variables. An unchanged abstraction is then no sign that they did not happen,
+   * so the step may not pass as stuttering.
+   */
+  #isHidden(actions: readonly NamedAction[]): boolean {
+    const { spec, mapping } = this.#session;
+    const written = actions.flatMap(({ name }) => spec.actions.get(name)?.writes() ?? []);
+    return (
+      written.length > 0 &&
+      written.every((index) => mapping.hidden?.includes(spec.variables[index] as string))
+    );
   }
 
   /** Adds the paths that match the visible state. Returns those that match but violate an action property. */

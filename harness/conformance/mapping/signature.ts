@@ -39,6 +39,9 @@ function variableMismatches(spec: Spec, mapping: Mapping, world: World): readonl
         `${name} in the abstraction is not a variable of ${spec.module}, which has ${spec.variables.join(', ')}`,
     ),
     ...both.map((name) => `${name} is both hidden and in the abstraction`),
+    ...(hidden.length > 0 && given.length === 0
+      ? ['it hides every variable, so no state of the code would be compared']
+      : []),
   ];
 }
 

@@ -35,8 +35,9 @@ export type Rule<T extends EventType> =
   | ((context: MappingContext<Extract<Event, { type: T }>>) => Mapped);
 
 /**
- * A refinement mapping from the code to a specification. An event that leaves the abstract state unchanged is always
- * allowed, as stuttering is in TLA+. Any other event needs a rule for its type. If `crashAfter` cut a step short, the
+ * A refinement mapping from the code to a specification. An event that leaves the abstract state unchanged is
+ * allowed, as stuttering is in TLA+, unless its rule names actions that change only hidden variables.
+ * Any other event needs a rule for its type. If `crashAfter` cut a step short, the
  * actions of the `crash` rule follow those of the step.
  */
 export interface Mapping {

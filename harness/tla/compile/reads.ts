@@ -24,6 +24,8 @@ class Reader {
   /** In an action: the variables copied by UNCHANGED, and those assigned by `x' = e` or `x' \in S`. */
   readonly copied = new Set<number>();
   readonly assigned = new Set<number>();
+  /** Those of `assigned` that get another expression than themselves. */
+  readonly changed = new Set<number>();
   private readonly seen = new Set<string>();
   private readonly ofAction: boolean;
   /** The enclosing ENABLED expressions. A recursive action can contain ENABLED of itself. */
@@ -45,8 +47,7 @@ class Reader {
         if (this.ofAction && ['=', '\\in', '\\subseteq'].includes(expr.name)) {
           const target = primedVariable(expr.args[0] as Expr);
           if (target === undefined) break;
-          this.assigned.add(target);
-          return this.read(expr.args[1] as Expr, reading);
+          return this.assign(target, expr.args[1] as Expr, expr.name, reading);
         }
         if (expr.name === 'ENABLED') return this.enabled(expr.args[0] as Expr, reading);
         break;
@@ -65,6 +66,13 @@ class Reader {
     }
     if ('args' in expr) this.operators(expr.args as readonly Argument[], reading);
     for (const part of parts(expr)) this.read(part, reading);
+  }
+
+  private assign(target: number, value: Expr, operator: string, reading: Reading): void {
+    const isCopy = operator === '=' && value.kind === 'variable' && value.variable.index === target;
+    this.assigned.add(target);
+    if (!isCopy) this.changed.add(target);
+    this.read(value, reading);
   }
 
   private prime(expr: Expr): void {
@@ -136,6 +144,14 @@ export function readsOfAction(exprs: readonly Expr[]): readonly number[] {
   if (reader.primesNames) return [...new Set([...current, ...next, ...copied, ...assigned])];
   const compared = [...copied].filter((index) => assigned.has(index) || next.has(index));
   return [...new Set([...current, ...compared])];
+}
+
+/** The variables that an action may change: those that it primes, other than in UNCHANGED or `x' = x`. */
+export function writesOfAction(definition: Definition): readonly number[] {
+  const reader = new Reader(true);
+  reader.read({ kind: 'call', definition, args: [], span: definition.span }, 'current');
+  const { current, next, changed, primesNames } = reader;
+  return [...new Set([...changed, ...next, ...(primesNames ? current : [])])];
 }
 
 function primedVariable(expr: Expr): number | undefined {

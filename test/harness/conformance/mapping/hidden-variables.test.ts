@@ -55,6 +55,22 @@ describe('a mapping that hides a variable', () => {
     expect(failure?.story).toContain('specification threw EvaluationError');
   });
 
+  it.each([
+    ['is impossible', 9, 'Draw'],
+    ['contradicts a later step', 4, 'Show'],
+  ])('fails if a named action changes only that variable, and %s', (_, card, name) => {
+    const actions: typeof mapping.actions = {
+      input: ({ event }) => (event.input === 'draw' ? ['Draw', card] : ['Show']),
+    };
+    const model = dealerModel(() => 1, { mapping: { ...mapping, actions } });
+    expect(replay(model, dealerSpec()).failure).toMatchObject({ kind: 'step', name });
+  });
+
+  it('is rejected if it hides all the others too', () => {
+    const blind = { ...mapping, hidden: ['secret', 'shown'], abstraction: () => ({}) };
+    expect(() => bind(dealerSpec(), blind, honest.replay)).toThrow('hides every variable');
+  });
+
   it('is rejected for a mapped or unknown variable, and by checks that need the whole state', () => {
     const hiding =
       (...hidden: string[]) =>

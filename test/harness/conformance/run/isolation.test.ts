@@ -31,7 +31,7 @@ test.each([write, append])(
     expect(isolationLevel('snapshot-isolation').judge(skew)).toEqual({ verdict: 'ok' });
     expect(serializable.judge(skew)).toMatchObject({
       broken: 'serializable',
-      words: expect.stringContaining('G2'),
+      words: expect.stringContaining('write-skew'),
     });
   },
 );

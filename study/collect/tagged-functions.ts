@@ -32,12 +32,12 @@ export function readFunctions(
   );
   const categoriesOf = effectsByName([...sources.values()], compiler);
   return [...taggedFunctions(files)].flatMap(([action, places]) =>
-    places.flatMap(({ name, file, line }) => {
+    places.flatMap(({ name, file, line, spec: tag }) => {
       const source = sources.get(file) as ts.SourceFile;
       const node = declarationAt(source, line, compiler);
       if (node === undefined) return [];
       const lines = linesOf(source, node, categoriesOf, compiler);
-      return [{ action, name, file, line, prose: proseAbove(source, node), lines }];
+      return [{ action, tag, name, file, line, prose: proseAbove(source, node), lines }];
     }),
   );
 }

@@ -6,6 +6,7 @@ import type { TraceState } from '../../harness/tla/trace/label.ts';
 import { callText } from './call-text.ts';
 import { changesIn } from './changes.ts';
 import type { ProtocolData } from './data.ts';
+import { functionsOfAction } from './functions-of-action.ts';
 import { falseInvariants } from './observe.ts';
 import { passageOf } from './passages.ts';
 import type { Frame, Recording, Verdict } from './playback.ts';
@@ -28,7 +29,7 @@ export function counterexampleOf(data: ProtocolData, spec: Spec, found: Countere
     const change = { variables: spec.variables, before: trace[index - 1]?.state, after: state };
     const broken = isLast ? [violation.name, ...falseInvariants(spec, state)] : [];
     const passage = passageOf(spec, action, texts);
-    const code = data.functions.find((each) => each.action === action);
+    const [code] = functionsOfAction(data.functions, action, spec.modules);
     return {
       sentence: [strong(titles[index] ?? '')],
       occasion: index === loop && !isLast ? ['the loop begins here'] : undefined,

@@ -33,6 +33,8 @@ export interface Passage {
  */
 export interface TaggedFunction extends Passage {
   readonly action: string;
+  /** `Module!Action` */
+  readonly tag: string;
 }
 
 export interface ScenarioData {

@@ -12,6 +12,7 @@ import { changesIn } from './changes.ts';
 import { clusterOf } from './cluster.ts';
 import type { TaggedFunction } from './data.ts';
 import { causeOf, diagramOf } from './diagram.ts';
+import { functionsOfAction } from './functions-of-action.ts';
 import { type ClientOperation, conflictOf, historyOf } from './history.ts';
 import { isFault } from './options.ts';
 import { passageOf } from './passages.ts';
@@ -143,7 +144,9 @@ function pairsAt(play: Play, index: number, ran: readonly TaggedFunction[]): rea
     action: text,
     spec: passageOf(spec, name, texts),
     // An interrupted or refused step may have left no mark.
-    code: [...data.functions, ...ran].findLast(({ action }) => action === name),
+    code: [...functionsOfAction(data.functions, name, spec.modules), ...ran].findLast(
+      ({ action }) => action === name,
+    ),
   }));
 }
 

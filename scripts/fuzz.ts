@@ -59,7 +59,7 @@ function resultLines(result: FuzzResult, { details }: FailureFlags): readonly st
     ...fuzzLines(result),
     ...(failure === undefined
       ? []
-      : ['', ...(details ? [plain(failure.story)] : briefLines(failure))]),
+      : ['', ...(details ? [plain(failure.whole ?? failure.story)] : briefLines(failure))]),
     `${bracket(result.verdict)}${failure === undefined || details ? '' : `  ${detailsHint}`}`,
   ];
 }

@@ -33,6 +33,7 @@ import {
 import { runAlone } from './verify/part-command.ts';
 import { recordTrace, withSpec } from './verify/parts.ts';
 import { printPart } from './verify/protocol-report.ts';
+import { lockstep, reproduceFailure } from './verify/reproduce.ts';
 
 export interface ReplayCommandOptions extends FailureFlags {
   readonly histories?: number;
@@ -117,9 +118,14 @@ async function replayList(
   const { model, failureOfWholeList, run, older } = await openList(await locateModel(name), stored);
   const { events } = run;
   const investigation = investigationOf(shrinkSecondsOf(options));
-  const failure = await withSpec(model, (spec, report) =>
-    replayEvents(model, spec, events, { ...report, investigation }),
-  );
+  const replayed = (how: { readonly buildsReport: boolean; readonly shrinks?: true }) =>
+    withSpec(model, (spec, report) =>
+      replayEvents(model, spec, events, { ...report, investigation, ...how }),
+    );
+  const shrinks = options.shrinkSeconds !== undefined;
+  const asSaved = await replayed({ buildsReport: !shrinks });
+  const failure =
+    (asSaved && shrinks && (await replayed({ buildsReport: true, shrinks }))) || asSaved;
   if (diagram !== undefined || options.mermaid === true) {
     const scene =
       failure?.scene ??
@@ -128,7 +134,7 @@ async function replayList(
     if (options.mermaid === true) printMermaid(scene);
   }
   // A run that failed ended with the last of its events.
-  const happenedMax = failure === undefined ? undefined : failure.events.length - 1;
+  const happenedMax = asSaved && asSaved.events.length - 1;
   const left = leftOut(model.replay, events, happenedMax);
   const lostCall = older?.migrated && left.some(({ event }) => events[event - 1]?.type === 'call');
   const passed = lostCall ? 'vacuous' : verdictWithout(left, events.length);
@@ -144,15 +150,17 @@ async function replayList(
     if (failure === undefined && failureOfWholeList !== undefined)
       print(`With the calls that are not offered, a check fails: ${printable(failureOfWholeList)}`);
     const isBrief = failure !== undefined && options.details !== true;
-    const whole = failure ? [failure.story] : variationLines(run);
+    const whole = failure ? [failure.whole ?? failure.story] : variationLines(run);
     for (const text of isBrief ? briefLines(failure) : whole.map(plain)) print(text);
     const { clock } = model.replay;
     if (failure !== undefined && lacksClock(clock, events)) print(missingClock(startClock(clock)));
     const happened = `for ${count(events.length - left.length)} of ${plural(events.length, 'event')}`;
     const isPart = verdict === 'ok' && left.length > 0;
     print(`${bracket(verdict)}${isPart ? ` ${happened}` : ''}${isBrief ? `  ${detailsHint}` : ''}`);
-    const how = token === undefined ? ['--file', file ?? ''] : ['--token', token];
-    if (failure !== undefined) print(command('npx', 'lockstep', 'replay', name, ...how));
+    if (failure !== undefined)
+      print(
+        shrinks ? reproduceFailure(name, failure) : lockstep(['replay', name], { file, token }),
+      );
   }
   if (options.open === true) await stepThrough(name, failure ?? run);
   return exitCodeOf(verdict);
@@ -177,11 +185,12 @@ function missingClock(start: Event): string {
 /** The number of skipped events that are printed. `--json` lists all. */
 const namedMax = 20;
 
+/** Events are numbered from 0, as in the table of a report. */
 function leftOutLines(left: readonly LeftOut[], total: number): readonly string[] {
   if (left.length === 0) return [plural(total, 'event')];
   const named = left
     .slice(0, namedMax)
-    .map(({ event, what, why }) => `  event ${event}, ${printable(what)}: ${printable(why)}`);
+    .map(({ event, what, why }) => `  event ${event - 1}, ${printable(what)}: ${printable(why)}`);
   const more = left.length - named.length;
   return [
     `${plural(total, 'event')}, ${count(left.length)} of them did not happen`,

@@ -34,7 +34,10 @@ export function textOfRun(run: StoredRun, separator = '\n'): string {
 export function saveFailure(protocol: string, failure: Failure): string | undefined {
   const text = `${textOfRun(failure)}\n`;
   const hash = createHash('sha256').update(text).digest('hex').slice(0, 8);
-  const file = join(outFolder('failures'), `${fileNameOf(protocol)}-${hash}.json`);
+  const file = join(
+    outFolder('failures'),
+    `${fileNameOf(failure.protocol ?? protocol)}-${hash}.json`,
+  );
   try {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text);
@@ -48,7 +51,7 @@ export function saveFailure(protocol: string, failure: Failure): string | undefi
 /** Turns a protocol's name, or the path of its model, into part of a file name. */
 export function fileNameOf(protocol: string): string {
   const name = basename(resolve(protocol).replace(/\/model\.[mc]?[jt]s$/, ''));
-  return name.replace(/[^\w.-]+/g, '-');
+  return name.replace(/[^\w.-]+/g, '-').slice(0, 100);
 }
 
 /** Parses a stored run. `from` names its source in messages. Throws CommandError if the text is not one. */

@@ -1,6 +1,6 @@
 /**
- * How a command shows a failure: a notice as soon as it is found, the best so far on Ctrl-C, and a report that fits one
- * screen.
+ * How a command shows a failure: a notice as soon as it is found, the best so far on Ctrl-C, and a brief
+ * report.
  */
 
 import { wrap } from '../../harness/conformance/lib/text.ts';
@@ -57,7 +57,7 @@ export function briefLines(failure: Failure | SoakFailure): readonly string[] {
 }
 
 const shrinkingRemarks = {
-  skipped: 'The run is not shrunk, and the side at fault is not estimated.',
+  skipped: 'The run is not shrunk, and the side at fault is not estimated (--shrink-seconds).',
   unfinished: 'Shrinking did not finish (--shrink-seconds), so the run may have needless events.',
 } as const;
 

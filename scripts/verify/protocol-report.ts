@@ -350,7 +350,7 @@ function endLines({
 
 function failureLines(failure: Failure | undefined): readonly string[] {
   if (failure === undefined) return [];
-  const [summary = '', ...rest] = plain(failure.story).split('\n');
+  const [summary = '', ...rest] = plain(failure.whole ?? failure.story).split('\n');
   return ['', colors.red(summary), ...rest];
 }
 

@@ -1,5 +1,5 @@
 /** A model without a specification, through the commands that a user runs. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { OwnFolder } from './own-folder.ts';
@@ -29,6 +29,40 @@ test('verify finds a bug by the client history, and its last line replays it', a
   expect(stdout).not.toMatch(/spec action|every step was allowed/);
   const [, , ...again] = stdout.trimEnd().split('\n').at(-1)?.split(' ') ?? [];
   expect([again[0], (await own.run(...again)).status]).toEqual(['replay', 12]);
+});
+
+test('--shrink-seconds drops an earlier call of a saved run, and saves it under the name of the model', async () => {
+  own.change('tally/model.ts', "crashable: ['server']", "crashable: ['client']");
+  // After a restart, the client uses its last number again.
+  own.change(
+    'tally/tally.ts',
+    "{ kind: 'cancelTimer'",
+    "{ kind: 'persist', record: id }, { kind: 'cancelTimer'",
+  );
+  own.change(
+    'tally/tally.ts',
+    '() => ({ state: { asked: 0, answered: 0,',
+    '(_, [, ...old]) => ({ state: { asked: old.length, answered: old.length,',
+  );
+  renameSync(join(own.path, 'tally/model.ts'), join(own.path, 'tally/proof.ts'));
+  const add = (id: number) => [
+    { type: 'call', node: 'client', operation: { type: 'addAndGet', amount: 1 } },
+    { type: 'deliver', message: { type: 'Add', source: 'client', dest: 'server', id } },
+    { type: 'deliver', message: { type: 'Total', source: 'server', dest: 'client', id } },
+  ];
+  const reboot = ['crash', 'restart'].map((type) => ({ type, node: 'client' }));
+  writeFileSync(
+    join(own.path, 'run.json'),
+    JSON.stringify([add(1), add(2), reboot, add(2)].flat()),
+  );
+  const replay = (...words: string[]) => own.run('replay', 'tally/proof.ts', '--file', ...words);
+  expect((await replay('run.json')).stdout.match(/ call /g)).toHaveLength(3);
+  const { stdout } = await replay('run.json', '--shrink-seconds', '60');
+  const [file = ''] = /out.failures.tally-\w+\.json/.exec(stdout) ?? [];
+  expect(await replay(file)).toMatchObject({
+    status: 12,
+    stdout: expect.stringMatching(/^8 events\n/),
+  });
 });
 
 test.each(['check', 'refine', 'study'])('%s is refused, with the reason', async (command) => {

@@ -155,19 +155,21 @@ function finder(session: Session, { sources }: ReportOptions): FunctionOf {
 
 /**
  * Runs an event list, and returns its failure with the report, if any. With `settles: false` the run ends at its last
- * event.
+ * event. With `shrinks`, a failing run is shrunk.
  */
 export function replayEvents(
   model: Model,
   spec: Spec,
   events: readonly Event[],
-  options: ReportOptions & Pick<ReplayOptions, 'cache'> & { readonly settles?: boolean } = {},
+  options: ReportOptions &
+    Pick<ReplayOptions, 'cache'> & { readonly settles?: boolean; readonly shrinks?: boolean } = {},
 ): Failure | undefined {
   const { session, checks } = stageOf(model, spec, options.cache);
   const run =
     options.settles === false
       ? runOnce(session, checks, events, false)
       : runEvents(session, checks, events);
+  if (options.shrinks && run.found) return shrinkAndReport(session, checks, run, options);
   return failureOf(session, checks, run, options);
 }
 

@@ -1,7 +1,9 @@
 /**
  * Formats the events of a run as a text table. Long cells are truncated so that the columns line up in a terminal. With
- * `isWhole`, their full text is appended to the line. The brief table has only the events that fit the screen.
+ * `isWhole`, their full text is appended to the line. The brief table continues a row below it, to fit the width of the screen.
  */
+
+import { printable } from '../../printable.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { alignColumns, describeEvent, describeStep, timeCell } from '../../simulation/describe.ts';
 import { cut, screenColumns } from '../lib/text.ts';
@@ -12,6 +14,7 @@ import { hasSpecification } from '../model/no-specification.ts';
 import type { Run } from '../run/run.ts';
 import type { FunctionOf } from './function-of-action.ts';
 import { actionsWithoutCrash } from './interrupted-steps.ts';
+import { changesOf, hanging, tellingSteps } from './step-notes.ts';
 
 /** The cells of a row between the event and its effects. */
 interface Middle {
@@ -47,7 +50,7 @@ interface Table {
   readonly middles?: readonly Middle[];
 }
 
-/** The steps of settling that are shown at its start, and at its end. */
+/** The steps of settling that are always shown at its start, and at its end. */
 const settlingMax = 4;
 
 /** A header and one row for each step. Settling is folded, unless `isWhole`. */
@@ -58,22 +61,30 @@ export function stepLines(
   if (steps.length === 0) return [];
   const rows = steps.map((step, index) => {
     const { cells, action } = middles[index] ?? { cells: [], action: '' };
-    const effect = describeStep(step);
+    const notes = [describeStep(step), changesOf(step, isWhole)].filter((text) => text !== '');
     const long = [describeEvent(step.event), action].filter((text) => text.length > cellMax);
     return [
       ...firstCells(step, cellMax),
       ...cells,
-      isWhole ? [effect, ...long].join('  ') : cut(effect, 2 * cellMax),
+      (isWhole ? [...notes, ...long] : notes.map((text) => cut(text, 2 * cellMax))).join('  '),
     ];
   });
   const [title = '', ...lines] = alignColumns([
     [...firstTitles(steps), ...head, ''],
     ...rows,
   ]).split('\n');
-  const settling = lines.slice(settlesAt);
-  if (settling.length === 0) return [title, ...lines];
-  const folded = settling.length - 2 * settlingMax;
-  if (!isWhole && folded > 1) settling.splice(settlingMax, folded, `  (${folded} more events)`);
+  if (lines.length <= settlesAt) return [title, ...lines];
+  const telling = tellingSteps(steps, settlesAt, rowsMax);
+  const isKept = (index: number): boolean =>
+    isWhole ||
+    index < settlesAt + settlingMax ||
+    index >= lines.length - settlingMax ||
+    telling.includes(index);
+  const kept = [...lines.keys()].slice(settlesAt).filter(isKept);
+  const settling = kept.flatMap((index, at) => {
+    const gap = lines.slice((kept[at - 1] ?? index) + 1, index);
+    return [...(gap.length > 1 ? [`  (${gap.length} more events)`] : gap), lines[index] as string];
+  });
   return [title, ...lines.slice(0, settlesAt), '  the faults stop:', ...settling];
 }
 
@@ -86,42 +97,69 @@ function firstCells(step: Applied, eventMax: number): readonly string[] {
   return [String(before.time), ...timeCell(step), node || '*', cut(describeEvent(event), eventMax)];
 }
 
-/** The widths of the event and of the action in a brief table. Effects are shown if `effectMin` columns are left. */
+/** The widths of the event and of the action in a brief table. Without a specification, the event has both. */
 const briefEventMax = 44;
 const briefActionMax = 26;
-const effectMin = 24;
+/** A run of up to this many events is shown whole. */
+const rowsMax = 60;
+/** The rows that settling may take, however long the run before it is. */
+const settlingRowsMin = 20;
+/** The lines that the effects of a step may take, and likewise its changes. */
+const noteLinesMax = 3;
 
-/** A table that fits the screen, in at most `linesMax` lines. */
-export function briefEventLines(session: Session, run: Run, linesMax: number): readonly string[] {
+/** A table that fits the width of the screen. */
+export function briefEventLines(session: Session, run: Run): readonly string[] {
   const { steps, chosen, found } = run;
   if (steps.length === 0) return [];
-  // Settling is listed only if one of its steps is the failure.
+  // If a step of settling is the failure, settling is a part of the run.
   const isLastWrong = ['step', 'invariant', 'property', 'exception'].includes(found?.kind ?? '');
   const listed = isLastWrong ? steps : steps.slice(0, chosen);
-  const settling = steps.slice(listed.length);
-  const after = settling.length === 0 ? [] : [cut(settlingLine(settling))];
-  const rowsMax = linesMax - 1 - after.length;
-  const shown = selection(listed, listed.length > rowsMax ? rowsMax - 1 : rowsMax);
+  const first = selection(listed, rowsMax);
+  const later = tellingSteps(steps, listed.length, Math.max(settlingRowsMin, rowsMax - chosen));
+  const shown = [...first, ...later];
   const hasActions = hasSpecification(session.scope);
+  const eventMax = briefEventMax + (hasActions ? 0 : briefActionMax);
   const rows = shown.map((index) => {
     const step = steps[index] as Applied;
     const about = { cut: actionsWithoutCrash(session, step), functionOf: () => undefined };
     const [action = ''] = middleOf(run.explained[index], about, briefActionMax).cells;
-    return [...firstCells(step, briefEventMax), hasActions ? action : ''];
+    return [...firstCells(step, eventMax), hasActions ? action : ''];
   });
-  const lines = alignColumns([
+  const [title = '', ...lines] = alignColumns([
     [...firstTitles(steps), hasActions ? 'spec action' : ''],
     ...rows,
   ]).split('\n');
-  const width = Math.max(...lines.map(({ length }) => length)) + 2;
-  const table = lines.map((line, row) => {
-    const step = steps[shown[row - 1] ?? -1];
-    const fits = step !== undefined && screenColumns - width >= effectMin;
-    return cut(fits ? `${line.padEnd(width)}${describeStep(step)}`.trimEnd() : line);
-  });
-  const left = listed.length - shown.length;
-  const before = left === 0 ? [] : [`${listed.length} events, of which ${left} are not shown:`];
-  return [...before, ...(shown.length === 0 ? [] : table), ...after];
+  const width = Math.max(...[title, ...lines].map(({ length }) => length)) + 2;
+  const margin = title.indexOf('#') + 5;
+  const table = lines.map((line, row) =>
+    rowLines(line.padEnd(width), steps[shown[row] as number] as Applied, margin),
+  );
+  const counted = (all: number, { length }: readonly number[]): string =>
+    `${all} events, of which ${all - length} are not shown:`;
+  const settling = steps.length - listed.length;
+  const then = settling === later.length ? 'Then:' : `Then ${counted(settling, later)}`;
+  return [
+    ...(first.length === listed.length ? [] : [counted(listed.length, first)]),
+    cut(title),
+    ...table.slice(0, first.length).flat(),
+    ...(settling === 0 ? [] : [`The faults stop. ${then}`]),
+    ...table.slice(first.length).flat(),
+  ];
+}
+
+/** A row with the effects and the changes of its step. What does not fit beside it goes below it. */
+function rowLines(row: string, step: Applied, margin: number): readonly string[] {
+  const event = printable(describeEvent(step.event));
+  const effects = describeStep(step).split(/(?<=,) (?=not done: )/);
+  const notes = [row.includes(event) ? '' : event, ...effects, changesOf(step)];
+  const lines = [row];
+  for (const note of notes.filter((text) => text !== '')) {
+    const last = lines.at(-1) as string;
+    const longer = `${last}${last === row ? '' : '  '}${note}`;
+    if (longer.length <= screenColumns && note !== event) lines[lines.length - 1] = longer;
+    else lines.push(...hanging(note, margin, noteLinesMax));
+  }
+  return lines.map((line) => cut(line.trimEnd()));
 }
 
 /** The last steps that are always shown. */
@@ -149,17 +187,6 @@ function selection(steps: readonly Applied[], most: number): readonly number[] {
     .slice(0, most)
     .map(({ index }) => index)
     .sort((a, b) => a - b);
-}
-
-/** Settling in one line. Its most frequent events show what a livelock repeats. */
-function settlingLine(steps: readonly Applied[]): string {
-  const counts = new Map<string, number>();
-  for (const { event } of steps) {
-    const kind = 'message' in event ? event.message.type : describeEvent(event);
-    counts.set(kind, (counts.get(kind) ?? 0) + 1);
-  }
-  const kinds = [...counts].sort(([, a], [, b]) => b - a).map(([kind, n]) => `${kind} (${n})`);
-  return `The faults stop. Then: ${kinds.join(', ')}`;
 }
 
 /** `cut` holds the actions of the complete step, if a crash interrupted it. */

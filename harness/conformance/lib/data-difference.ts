@@ -8,16 +8,21 @@ interface DataDifference {
   readonly values: readonly [unknown, unknown];
 }
 
-/** Yields the differences, in the order of the keys. */
-export function* dataDifferences(a: unknown, b: unknown, path = ''): Generator<DataDifference> {
+/** Yields the differences, in the order of the keys. Two values that are both `isAtom` are not taken apart. */
+export function* dataDifferences(
+  a: unknown,
+  b: unknown,
+  path = '',
+  isAtom?: (value: unknown) => boolean,
+): Generator<DataDifference> {
   if (sameData(a, b)) return;
-  const [left, right] = [partsOf(a), partsOf(b)];
+  const [left, right] = isAtom?.(a) && isAtom(b) ? [] : [partsOf(a), partsOf(b)];
   if (left === undefined || right === undefined || a?.constructor !== b?.constructor) {
     yield { path, values: [a, b] };
     return;
   }
   for (const key of new Set([...left.keys(), ...right.keys()]))
-    yield* dataDifferences(left.get(key), right.get(key), `${path}${key}`);
+    yield* dataDifferences(left.get(key), right.get(key), `${path}${key}`, isAtom);
 }
 
 /** An empty map under a numeric key is an empty bucket of a hashed map, and equals an absent one. */

@@ -99,7 +99,7 @@ type AnyFinding =
 
 /** A step the spec does not allow. The class holds the actions' names and the conjunct at fault. */
 export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
-  const { actions, failing, from, before, after, broken } = forbidden;
+  const { actions, failing, from, before, after, to, broken } = forbidden;
   if (broken !== undefined) return violatedStepProperty(spec, broken.name, from, broken.to);
   const action = actions[failing];
   if (action === undefined) {
@@ -112,8 +112,8 @@ export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
       falsehood: undefined,
     };
   }
-  const isLast = failing === actions.length - 1;
-  const falsehood = whyNotBetween(spec, action, { from, to: after, isLast });
+  const isLast = to !== undefined || failing === actions.length - 1;
+  const falsehood = whyNotBetween(spec, action, { from, to: to ?? after, isLast });
   const names = actions.map(({ name }) => name).join(';');
   const conjunct = falsehood?.text.replace(/\s+/g, ' ') ?? '';
   return {

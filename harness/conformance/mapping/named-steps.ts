@@ -2,6 +2,8 @@
  * The spec's steps for an action that the mapping names. An argument that the mapping leaves open is inferred from the
  * values that Next allows, and the result includes it.
  */
+
+import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import { allowedSuccessors, isAllowed, whyDisabled, whyNotAllowed } from './allowed-steps.ts';
 import type { NamedAction } from './dictionary.ts';
@@ -47,4 +49,32 @@ export function whyNotBetween(
 ): Falsehood | undefined {
   if (action.open !== undefined) return spec.explainInferred(action.name, action.open, from, to);
   return (isLast ? whyNotAllowed : whyDisabled)(spec, action, from, to);
+}
+
+/**
+ * For a sequence of actions that does not end in `after`: the last action that changed a variable with a wrong value, with
+ * the step that it would have to take. Undefined if that is the last action, or if an action has not exactly one result.
+ */
+export function earlierCause(
+  spec: Spec,
+  actions: readonly NamedAction[],
+  before: State,
+  after: State,
+): { readonly failing: number; readonly from: State; readonly to: State } | undefined {
+  if (actions.length < 2) return undefined;
+  const path = [before];
+  for (const action of actions) {
+    const steps = orError(() => stepsOf(spec, action, path.at(-1) as State));
+    if (steps instanceof EvaluationError || steps.length !== 1) return undefined;
+    path.push((steps[0] as Step).state);
+  }
+  const wrong = [...after.keys()].filter((i) => after[i] !== path.at(-1)?.[i]);
+  const changedBy = (at: number): readonly number[] =>
+    wrong.filter((i) => path[at]?.[i] !== path[at + 1]?.[i]);
+  const failing = actions.findLastIndex((_, at) => changedBy(at).length > 0);
+  if (failing < 0 || failing === actions.length - 1) return undefined;
+  const to = after.map((value, i) =>
+    changedBy(failing).includes(i) ? value : path[failing + 1]![i]!,
+  );
+  return { failing, from: path[failing] as State, to };
 }

@@ -20,7 +20,7 @@ import {
   type NamedAction,
   nameOf,
 } from './dictionary.ts';
-import { stepsOf, takenBetween } from './named-steps.ts';
+import { earlierCause, stepsOf, takenBetween } from './named-steps.ts';
 import { checkSignature } from './signature.ts';
 import { createStateTable, edgeKey, type StateTable } from './state-table.ts';
 
@@ -43,6 +43,8 @@ export interface Forbidden {
   readonly from: State;
   readonly before: State;
   readonly after: State;
+  /** Set if the action is not the last, and has the wrong result: the state to which it would have to lead. */
+  readonly to?: State;
   /** Set if the actions can be taken, but the step from `from` to `to` violates this PROPERTY of the configuration. */
   readonly broken?: { readonly name: string; readonly to: State };
 }
@@ -209,7 +211,8 @@ function checkStep(
     if (answer.kind === 'actions') return brokenProperty(spec, answer) ?? answer;
     first ??= answer;
   }
-  return first as Forbidden;
+  const forbidden = first as Forbidden;
+  return { ...forbidden, ...earlierCause(spec, forbidden.actions, from, to) };
 }
 
 /** The first of these steps that violates an action property, `[][A]_v`, of the configuration. */

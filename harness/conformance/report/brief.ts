@@ -1,4 +1,4 @@
-/** The report of a failure that fits one screen: what went wrong, the run, and the side at fault. */
+/** The brief report of a failure: what went wrong, the run, and the side at fault. */
 
 import { clip, cut, paragraphs, summaryLines, summaryMax, wrap } from '../lib/text.ts';
 import { blameSentence } from '../result/blame.ts';

@@ -1,9 +1,9 @@
-/** The parts of a failure's report that fit one screen, as plain data. report/brief.ts puts them together. */
+/** The parts of a failure's brief report, as plain data. report/brief.ts puts them together. */
 
 export interface Outline {
   /** The lines below the summary: the values, and the places in the specification and the code. */
   readonly cause: readonly string[];
-  /** The table of events. Of a long run it has a selection. */
+  /** The table of events, and the final states if `settled` fails. Of more than 60 events it has a selection. */
   readonly run: readonly string[];
 }
 

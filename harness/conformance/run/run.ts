@@ -352,7 +352,9 @@ function checkSettled(checks: Checks, run: FinishedRun, end: Settled['end']): Fi
   const problem = problemOf(checks.settled?.(run.world, run), 'settled');
   if (problem === undefined) return undefined;
   const message =
-    end === 'quiet' ? problem : `${problem} (the system does not become quiescent: ${end})`;
+    end === 'quiet'
+      ? problem
+      : `${problem} (${end === 'livelock' ? 'from then on, the same events repeat' : 'the system is still active'})`;
   // A message may end in a property name (`...: EventuallyDecidedProp`), which then identifies the failure.
   const [property] = /(?<=: )\w+$/.exec(problem) ?? [];
   const name = property ?? 'settled';

@@ -7,6 +7,7 @@ import type { Event } from '../../simulation/event.ts';
 import { keyOf } from '../../simulation/key.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Simpler } from './shrink.ts';
+import { withoutOneCall } from './shrink-calls.ts';
 import { coarseCandidates } from './shrink-coarsely.ts';
 
 /** The candidate generators for `shrink`. */
@@ -21,6 +22,7 @@ export function shrinkersOf(session: Session, already: readonly Event[] = []) {
 /** `already` has the events that precede the list being shrunk. */
 export function simplerEvents(session: Session, already: readonly Event[] = []): Simpler {
   return function* (events) {
+    yield* withoutOneCall(session.initial, already, events);
     yield* joinedWaits(events);
     for (const [index, event] of events.entries()) {
       const before = [...already, ...events.slice(0, index)];

@@ -34,9 +34,9 @@ it('an event that cannot happen is named with the reason, and the run is no plai
   const { code, text } = await said('two-phase-commit', events);
   expect(text.split('\n')).toEqual([
     '4 events, 3 of them did not happen',
-    '  event 2, crash: tm is down',
-    '  event 3, deliver Yes rm1 -> tm: no such message is in flight',
-    '  event 4, restart: there is no node x',
+    '  event 1, crash: tm is down',
+    '  event 2, deliver Yes rm1 -> tm: no such message is in flight',
+    '  event 3, restart: there is no node x',
     '[ok] for 1 of 4 events',
     '',
   ]);
@@ -62,7 +62,7 @@ it("a run without a call that leaves the specification's bounds proves nothing a
     { type: 'call', node: 'c1', operation },
   ];
   const { code, text } = await said('chain-replication', events);
-  expect(text).toMatch(/event 2, call .*: the model's workload does not offer it here/);
+  expect(text).toMatch(/event 1, call .*: the model's workload does not offer it here/);
   expect(text).toMatch(/With the calls that are not offered, a check fails: \w/);
   expect(text).toContain('[vacuous]');
   expect(code).toBe(3);

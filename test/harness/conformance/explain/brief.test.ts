@@ -1,4 +1,4 @@
-/** The brief report: what it says first, that it fits a screen, and the limits of the work behind it. */
+/** The brief report: what it says first, which steps it shows, and the limits of the work behind it. */
 import { describe, expect, it } from 'vitest';
 import { replay, replayEvents } from '../../../../harness/conformance/checks/replay.ts';
 import { sameData } from '../../../../harness/conformance/model/compared.ts';
@@ -99,19 +99,47 @@ describe('what went wrong', () => {
   });
 });
 
-it('a long run fits the screen, and keeps its call and its last step', () => {
+const rowsOf = (lines: readonly string[]) => lines.filter((line) => /^ ?\d+ {2}/.test(line));
+
+it('a run of 60 events is shown whole, with the fields that each step changed', () => {
+  const lines = briefOf(broken, [call, deliver, ...Array(57).fill(retry), deliver]);
+  expect(rowsOf(lines)).toHaveLength(60);
+  expect(lines.join('\n')).toMatch(/busy: false -> true.*total: 0 -> 1.*total: 1 -> 2/s);
+  expect(lines.join('\n')).not.toContain('not shown');
+});
+
+it('a failure of `settled` shows the steps of settling, and the final states', () => {
+  const model = tallyModel();
+  const lines = briefOf({ ...model, replay: { ...model.replay, settled: () => 'no' } }, [call]);
+  expect(lines.join('\n')).toMatch(
+    /The faults stop.*total: 0 -> 1.*The final states:.* s: \{.*total: 1/s,
+  );
+});
+
+it('of the actions of one event, the last one that changed the wrong variable is named', () => {
+  const actions = { ...tallyMapping.actions, call: () => [['Call', 'c1'], ['Crash']] as const };
+  const abstraction: typeof tallyMapping.abstraction = (world) => ({
+    ...tallyMapping.abstraction(world),
+    crashes: world.history.length,
+  });
+  const model = tallyModel({ mapping: { ...tallyMapping, actions, abstraction } });
+  const text = briefOf(model, [call], { find: '@.id + 1', replace: '@.id + 2' }).join(' ');
+  expect(text).toMatch(/as Call\(c1\) \(action 1 of.*2 in the specification, 1 in the code/);
+});
+
+it('of a longer run 60 events are shown, among them its call and its last step', () => {
   const lines = briefOf(broken, [
     call,
     deliver,
     ...Array.from({ length: 60 }, () => retry),
     deliver,
   ]);
-  expect(lines.length).toBeLessThanOrEqual(21);
+  expect(rowsOf(lines)).toHaveLength(60);
   expect(lines.filter(({ length }) => length > 100)).toEqual([]);
   expect(lines.join('\n')).toMatch(
     /^63 events, of which \d+ are not shown:\n.*\n 0 +c1 +call add/m,
   );
-  expect(lines.at(-1)).toMatch(/^62 .*NOT ALLOWED/);
+  expect(rowsOf(lines).at(-1)).toMatch(/^62 .*NOT ALLOWED/);
 });
 
 describe('an investigation', () => {

@@ -4,13 +4,13 @@ import type { Applied } from '../../../../harness/simulation/apply.ts';
 
 const long = 'a'.repeat(300);
 const step = {
-  before: { time: 7 },
+  before: { time: 7, nodes: new Map() },
   node: 'c1',
   skipped: [],
   ignored: false,
   lost: [],
   event: { type: 'call', node: 'c1', operation: long },
-  after: {},
+  after: { nodes: new Map() },
   effects: [{ kind: 'persist', record: long }],
 } as unknown as Applied;
 

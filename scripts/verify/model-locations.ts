@@ -2,12 +2,12 @@
  * Source locations in a model, for results that have no line in the specification, such as mutants
  * and required minimums.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { PlaceInModel } from '../../harness/conformance/report/sarif.ts';
 import { filesIn } from '../../harness/files.ts';
 import { modelFile } from '../models/located-model.ts';
-import { root, shortPath } from '../repository.ts';
+import { readText, root, shortPath } from '../repository.ts';
 
 /**
  * The first line that contains the text, in the model's file or else in one beside it. Falls
@@ -22,7 +22,7 @@ export const placeInModel: PlaceInModel = (word, text) => {
     ? [text, JSON.stringify(text.slice(1, -1)), `'${text.slice(1, -1).replaceAll("'", "\\'")}'`]
     : [text];
   for (const file of new Set([model, ...filesIn(dirname(model), '.ts')])) {
-    const lines = readFileSync(file, 'utf8').split('\n');
+    const lines = readText(file).split('\n');
     const at = lines.findIndex((line) => written.some((each) => line.includes(each)));
     if (at !== -1) return { file: shortPath(file), line: at + 1 };
   }

@@ -26,6 +26,7 @@ export async function fuzzModel(
     ...reportOptionsOf(project),
     seed: seedOfProcess(seed, 0),
     events,
+    isSample: true,
     investigation,
     mayContinue({ counts }) {
       onProgress?.({ done: counts.events, total: events, unit: 'events' });

@@ -1,4 +1,5 @@
 /** `lockstep fuzz`: searches on all cores for a failing run of a protocol, and reports it as replay does. */
+
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import type { FuzzResult } from '../harness/conformance/result/fuzz-result.ts';
@@ -9,7 +10,12 @@ import { openCorpusFolder } from './fuzz/corpus-folder.ts';
 import { fuzzLines } from './fuzz/fuzz-report.ts';
 import { FuzzWorkers } from './fuzz/fuzz-workers.ts';
 import { locateModel } from './models/located-model.ts';
-import { briefLines, detailsHint, type FailureFlags } from './verify/failure-output.ts';
+import {
+  briefLines,
+  detailsHint,
+  type FailureFlags,
+  notCheckedNote,
+} from './verify/failure-output.ts';
 import { reproducePart } from './verify/reproduce.ts';
 
 export interface FuzzCommandOptions extends FailureFlags {
@@ -60,6 +66,6 @@ function resultLines(result: FuzzResult, { details }: FailureFlags): readonly st
     ...(failure === undefined
       ? []
       : ['', ...(details ? [plain(failure.whole ?? failure.story)] : briefLines(failure))]),
-    `${bracket(result.verdict)}${failure === undefined || details ? '' : `  ${detailsHint}`}`,
+    `${bracket(result.verdict)}${notCheckedNote(result)}${failure === undefined || details ? '' : `  ${detailsHint}`}`,
   ];
 }

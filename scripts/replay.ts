@@ -3,7 +3,11 @@
  * one event list.
  */
 
-import { replayEvents, sceneOfEvents } from '../harness/conformance/checks/replay.ts';
+import {
+  accountsOfEvents,
+  replayEvents,
+  sceneOfEvents,
+} from '../harness/conformance/checks/replay.ts';
 import { lacksClock, startClock } from '../harness/conformance/model/timed/clock-scope.ts';
 import { mermaid } from '../harness/conformance/report/mermaid.ts';
 import { spaceTime } from '../harness/conformance/report/space-time.ts';
@@ -28,6 +32,7 @@ import {
   detailsHint,
   type FailureFlags,
   investigationOf,
+  notCheckedNote,
   shrinkSecondsOf,
 } from './verify/failure-output.ts';
 import { runAlone } from './verify/part-command.ts';
@@ -138,10 +143,13 @@ async function replayList(
   const left = leftOut(model.replay, events, happenedMax);
   const lostCall = older?.migrated && left.some(({ event }) => events[event - 1]?.type === 'call');
   const passed = lostCall ? 'vacuous' : verdictWithout(left, events.length);
-  const verdict = failure === undefined ? passed : 'violation';
+  const { accounts = [], unjudged } = failure
+    ? {}
+    : await withSpec(model, (spec) => accountsOfEvents(model, spec, events));
+  const verdict = failure ? 'violation' : unjudged === undefined ? passed : 'unknown';
   const backup = options.upgrade && older && file ? saveUpgraded(file, run, older) : undefined;
   if (json === true) {
-    const found = failure === undefined ? { failureOfWholeList } : { failure };
+    const found = failure === undefined ? { failureOfWholeList, accounts, unjudged } : { failure };
     const counts = { events: events.length, ignored: left.length, leftOut: left };
     printJson({ verdict, exitCode: exitCodeOf(verdict), ...counts, older, backup, ...found });
   } else if (options.mermaid !== true) {
@@ -152,11 +160,15 @@ async function replayList(
     const isBrief = failure !== undefined && options.details !== true;
     const whole = failure ? [failure.whole ?? failure.story] : variationLines(run);
     for (const text of isBrief ? briefLines(failure) : whole.map(plain)) print(text);
+    const note =
+      unjudged === undefined ? notCheckedNote({ verdict, accounts }) : `  ${printable(unjudged)}`;
     const { clock } = model.replay;
     if (failure !== undefined && lacksClock(clock, events)) print(missingClock(startClock(clock)));
     const happened = `for ${count(events.length - left.length)} of ${plural(events.length, 'event')}`;
     const isPart = verdict === 'ok' && left.length > 0;
-    print(`${bracket(verdict)}${isPart ? ` ${happened}` : ''}${isBrief ? `  ${detailsHint}` : ''}`);
+    print(
+      `${bracket(verdict)}${isPart ? ` ${happened}` : ''}${isBrief ? `  ${detailsHint}` : note}`,
+    );
     if (failure !== undefined)
       print(
         shrinks ? reproduceFailure(name, failure) : lockstep(['replay', name], { file, token }),

@@ -22,6 +22,8 @@ export class ProgressByProtocol implements Reporter {
   }
 
   onTestRunEnd(): void {
-    console.log('\nThis was the short suite. The full suite is npm run test:all.');
+    console.log(
+      '\nThis was the short suite. It samples each model, and may leave rare properties and faults unchecked. The full suite is npm run test:all.',
+    );
   }
 }

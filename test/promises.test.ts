@@ -79,7 +79,9 @@ test('every type that was exported still is', () => {
   const text = entries.map((file) => readFileSync(join(root, file), 'utf8')).join('\n');
   const lists = [...text.matchAll(/^export (type )?\{([^}]*)\}/gm)];
   const offered = lists.flatMap(([, all, list = '']) =>
-    all === undefined ? (list.match(/(?<=\btype )\w+/g) ?? []) : (list.match(/\w+/g) ?? []),
+    all === undefined
+      ? (list.match(/(?<=\btype (?:\w+ as )?)\w+\b(?! as )/g) ?? [])
+      : (list.match(/\w+/g) ?? []),
   );
   expect(missing(types, offered)).toEqual([]);
 });

@@ -11,19 +11,23 @@ import { codeOf, useVocabulary } from './values/intern.ts';
 
 const programs = new WeakMap<Spec, Program>();
 
+/** Next may let any of millions of ticks pass, and that many successors do not fit in memory. */
+const successorsMax = 50_000;
+
 export function hasFairness(spec: Spec): boolean {
   return (spec as LoadedSpec).specification.fairness.length > 0;
 }
 
 /**
  * The successors that are `<<A>>_v` steps of some `WF_v(A)` or `SF_v(A)`, among the steps of the selected actions.
+ * Of too many successors only the first are tried, and the result is undefined if none of those is fair.
  * Throws EvaluationError, and DiagnosticError for fairness that the engine cannot expand.
  */
 export function fairSuccessors(
   spec: Spec,
   state: State,
   isSelected: (action: string) => boolean,
-): readonly Successor[] {
+): readonly Successor[] | undefined {
   const program = programs.get(spec) ?? compileFairSteps(spec as LoadedSpec);
   programs.set(spec, program);
   useVocabulary((spec as LoadedSpec).specification.vocabulary);
@@ -43,7 +47,7 @@ export function fairSuccessors(
     return enabled.some((isTaken) => runEntry(program, isTaken));
   });
   if (fair.length === 0 && error !== undefined) throw error;
-  return fair;
+  return fair.length === 0 && successors.length === successorsMax ? undefined : fair;
 }
 
 /** If Next cannot be enumerated, as with `\E time \in Nat`, the successors of those actions that can, and the error. */
@@ -51,7 +55,7 @@ function enumerableSuccessors(
   spec: Spec,
   state: State,
 ): { readonly successors: readonly Successor[]; readonly error?: EvaluationError } {
-  const whole = orError(() => spec.successors(state));
+  const whole = orError(() => spec.successors(state, successorsMax));
   if (!(whole instanceof EvaluationError)) return { successors: whole };
   const successors = spec.steps.flatMap((action) => {
     const open = spec.actions.get(action)?.parameters.map(() => undefined) ?? [];

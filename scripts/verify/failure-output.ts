@@ -5,12 +5,14 @@
 
 import { wrap } from '../../harness/conformance/lib/text.ts';
 import { briefReport } from '../../harness/conformance/report/brief.ts';
-import type { Failure } from '../../harness/conformance/result/result.ts';
+import { type Accounted, notCheckedRemark } from '../../harness/conformance/result/accounts.ts';
+import type { Failure, Verdict } from '../../harness/conformance/result/result.ts';
 import type { SoakFailure } from '../../harness/conformance/result/soak-result.ts';
 import {
   Investigation,
   type InvestigationOptions,
 } from '../../harness/conformance/shrink/investigation.ts';
+import { printable } from '../../harness/printable.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, colors, plain, print } from '../command/output.ts';
@@ -119,4 +121,10 @@ export class PendingFailures {
       print(reproduceFound(part, protocol, failure, alone ?? options));
     }
   }
+}
+
+/** What follows an `[ok]` on its line: the parts of the model that it says nothing about. */
+export function notCheckedNote(result: Accounted & { readonly verdict: Verdict }): string {
+  const remark = result.verdict === 'ok' ? notCheckedRemark(result) : '';
+  return remark && `  ${printable(remark)}`;
 }

@@ -56,7 +56,7 @@ import { fuzzLines } from '../fuzz/fuzz-report.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';
 import { soakLines } from '../soak/soak-report.ts';
 import { checkLines, failedCheckLines } from './check-report.ts';
-import { briefLines, detailsHint, type FailureFlags } from './failure-output.ts';
+import { briefLines, detailsHint, type FailureFlags, notCheckedNote } from './failure-output.ts';
 import { edgesOf } from './protocol-table.ts';
 import { reproducePart } from './reproduce.ts';
 import { uncheckedLines } from './unchecked-report.ts';
@@ -71,7 +71,7 @@ export function protocolLines(result: ProtocolResult, showsAll: boolean): readon
   );
   const failures = showsAll ? [] : failuresOf(result);
   return [
-    `${bracket(result.verdict)} ${printable(result.name)}  ${duration(secondsOf(result))}${cachedNote(result)}`,
+    `${bracket(result.verdict)} ${printable(result.name)}  ${duration(secondsOf(result))}${cachedNote(result)}${notCheckedNote(result)}`,
     ...shown.flatMap((part) => {
       const found = result[part];
       if (failures.some((each) => each.part === part)) return [];
@@ -110,7 +110,7 @@ export function printPart<P extends Exclude<PartFailure['part'], 'check'>>(
     return exitCode;
   }
   const failures = details === true ? [] : failuresOf({ [part]: result });
-  const verdict = bracket(result.verdict);
+  const verdict = bracket(result.verdict) + notCheckedNote(result);
   for (const text of failures.length === 0 ? partLines(part, result) : foldedLines(failures))
     print(text);
   print(

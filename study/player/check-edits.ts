@@ -1,5 +1,7 @@
 /** The checks that a reader can start: the model checker, and histories of the code. They run in a worker. */
+
 import { replay } from '../../harness/conformance/checks/replay.ts';
+import { notCheckedRemark } from '../../harness/conformance/result/accounts.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
 import { check } from '../../harness/tla/check.ts';
 import { describeDiagnostics } from '../../harness/tla/describe-diagnostics.ts';
@@ -31,6 +33,8 @@ const limits = { statesMax: 3_000_000, secondsMax: 300 };
 const historiesMax = 40;
 /** A repair is judged mainly by the run of its bug. */
 const repairHistoriesMax = 8;
+/** While the evidence is too little, the search goes on for this many times the model's histories. */
+const effortFactor = 3;
 /** A recording has the last stops of a long run. */
 const stopsMax = 120;
 
@@ -106,12 +110,22 @@ async function playHistories(
   { change, first }: NonNullable<CheckPlan['code']>,
 ): Promise<Outcome> {
   const model = await player.model(change);
-  const { failure, histories } = replay(model, player.spec(model.replay.config), {
-    histories: Math.min(first ? repairHistoriesMax : historiesMax, model.replay.histories),
+  const histories = Math.min(first ? repairHistoriesMax : historiesMax, model.replay.histories);
+  // The minimums fit the model's own number of histories. Here, each action and each check must occur once.
+  const evidence = { ...model.evidence, operations: 0, effectiveFaults: {} };
+  const result = replay({ ...model, evidence }, player.spec(model.replay.config), {
+    histories,
+    roundsMax: Math.ceil((effortFactor * model.replay.histories) / histories),
     buildsReport: false,
     shrinkTriesMax: 200,
   });
-  if (failure === undefined) return { verdict: 'ok', words: `No violation in ${histories} runs.` };
+  const { verdict, failure, shortfalls } = result;
+  if (failure === undefined) {
+    const passed = `No violation in ${result.histories} runs`;
+    if (verdict !== 'ok') return { verdict: 'unknown', words: `${passed}, but ${shortfalls[0]}.` };
+    const remark = notCheckedRemark(result);
+    return { verdict, words: `${passed}${remark && `; in them, ${remark}`}.` };
+  }
   const { events, kind, summary } = failure;
   const script = {
     ...variationOf(failure),

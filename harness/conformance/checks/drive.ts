@@ -3,6 +3,7 @@
  * enumerated; otherwise random walks are used. An edge that the code cannot take is reported with the reason. Replay
  * and refine work in the other direction: they choose events and check them against the spec.
  */
+
 import type { Event } from '../../simulation/event.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { type Cover, coverEdges } from '../drive/cover.ts';
@@ -23,6 +24,7 @@ import type {
   WalksResult,
 } from '../result/result.ts';
 import { verdictOfFailure } from '../result/result.ts';
+import { Ledger } from '../run/ledger.ts';
 import { defaultSeed } from '../run/rounds.ts';
 import { checksOf, runOnce } from '../run/run.ts';
 import { refineMapping, withRefineChecks } from './refine.ts';
@@ -56,13 +58,15 @@ export function drive(model: Model, specs: DriveSpecs, options: DriveOptions = {
   const begun = clock();
   const { replaySpec, refineSpec } = specs;
   const covered = refineSpec === undefined ? undefined : cover(model, refineSpec, options);
-  const walked = walks(model, replaySpec, options);
+  const ledger = new Ledger(model, 'sample');
+  const walked = walks(model, replaySpec, ledger, options);
   const failure = covered?.failure ?? walked.failure;
   return {
     verdict: verdictOf(failure, covered, walked.result),
     seconds: (clock() - begun) / 1000,
     ...(covered === undefined ? {} : { cover: covered.result }),
     walks: walked.result,
+    accounts: ledger.total(),
     ...(failure === undefined ? {} : { failure }),
   };
 }
@@ -160,6 +164,7 @@ function cannotTake(
 function walks(
   model: Model,
   spec: Spec,
+  ledger: Ledger,
   options: DriveOptions,
 ): { readonly result: WalksResult; readonly failure: Failure | undefined } {
   const session = bindWhole(spec, model.mapping, model.replay);
@@ -169,6 +174,7 @@ function walks(
     seed,
     walks,
     stepsMax,
+    onRun: (run) => ledger.addRun(run, model),
     onProgress: (done, total) => options.onProgress?.({ done, total, unit: 'walks' }),
   });
   if (failing === undefined) return { result, failure: undefined };

@@ -4,7 +4,7 @@ import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';
 import type { ReportOptions } from '../explain/failure.ts';
 import { shrinkAndReport } from '../explain/shrink-and-report.ts';
-import { Fuzzer } from '../fuzz/fuzzer.ts';
+import { Fuzzer, type FuzzerOptions, type Search } from '../fuzz/fuzzer.ts';
 import type { StoredCorpus } from '../fuzz/stored-corpus.ts';
 import type { FuzzRound } from '../fuzz/tally.ts';
 import type { Model } from '../model/model.ts';
@@ -28,7 +28,7 @@ export interface FuzzJob {
   readonly corpora?: readonly StoredCorpus[];
 }
 
-export interface FuzzOptions extends FuzzJob, ReportOptions {
+export interface FuzzOptions extends FuzzJob, ReportOptions, Pick<FuzzerOptions, 'isSample'> {
   /** Awaited about ten times a second. The search ends if it gives false. */
   readonly mayContinue?: (progress: FuzzProgress) => boolean | Promise<boolean>;
 }
@@ -46,6 +46,9 @@ export interface FuzzProgress extends Progress {
  */
 const effortMax = 15_000_000;
 const pauseSeconds = 0.1;
+/** After this share of the budget, only random histories run while an account is zero. They have every check and fault. */
+const catchUpFrom = 0.6;
+const catchingUp: readonly Search[] = ['histories', 'down', 'drawn', 'timed'];
 
 /** `spec` must be loaded with the configuration of `model.replay`. Throws what `replay` throws. */
 export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Promise<FuzzRound> {
@@ -56,15 +59,17 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
   const onState = (state: Feature): void => {
     if (!states.has(state)) states.set(state, [state, now, counts.events]);
   };
-  const fuzzer = new Fuzzer(model, spec, { seed, onState });
-  const { counts } = fuzzer;
+  const fuzzer = new Fuzzer(model, spec, { seed, onState, isSample: options.isSample });
+  const { counts, ledger } = fuzzer;
+  const mustCatchUp = (): boolean =>
+    Math.max(now / seconds, counts.events / events) > catchUpFrom && ledger.hasShortfalls();
   let isRestored = false;
   function* work(): Generator<void> {
     for (const corpus of corpora) yield* fuzzer.restore(corpus);
     isRestored = true;
     // Runs count too, because those of an empty scope have no events.
     while (Math.max(counts.events, counts.runs) < events && fuzzer.effort < effortMax)
-      yield fuzzer.next();
+      yield fuzzer.next(mustCatchUp() ? catchingUp : undefined);
   }
   for (const _ of work()) {
     now = (performance.now() - begun) / 1000;
@@ -75,7 +80,13 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
     if ((await mayContinue?.(progress)) === false) break;
   }
   const corpus = isRestored ? { corpus: fuzzer.corpus() } : {};
-  const round = { counts, seconds: now, states: [...states.values()], ...corpus };
+  const round = {
+    counts,
+    accounts: ledger.total(),
+    seconds: now,
+    states: [...states.values()],
+    ...corpus,
+  };
   if (fuzzer.failing === undefined) return round;
   const { session, checks, run } = fuzzer.failing;
   activate(session.spec);

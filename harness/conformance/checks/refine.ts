@@ -3,6 +3,7 @@
  * the `refine` scope must be allowed as the mapped action, and the code must be able to take every step of the spec.
  * Both directions are counted. Client histories are left to replay, whose runs are longer.
  */
+
 import type { Event } from '../../simulation/event.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { type ReportOptions, reportRun, reportUncovered } from '../explain/failure.ts';
@@ -12,7 +13,9 @@ import type { Model, Waiver } from '../model/model.ts';
 import { withChecksOf } from '../model/setup-checks.ts';
 import type { Edge } from '../refine/edges.ts';
 import { type Forward, walkForward } from '../refine/forward.ts';
+import { stepCounter } from '../refine/step-accounts.ts';
 import { symmetryOf } from '../refine/symmetry.ts';
+import { sumAccounts } from '../result/accounts.ts';
 import {
   type Failure,
   type MissingEdge,
@@ -21,6 +24,7 @@ import {
   type Verdict,
   worst,
 } from '../result/result.ts';
+import { Ledger } from '../run/ledger.ts';
 import { type Checks, checksOf, runOnce } from '../run/run.ts';
 
 export interface RefineOptions extends ReportOptions {
@@ -48,9 +52,12 @@ export function refine(given: Model, spec: Spec, options: RefineOptions = {}): R
   const begun = clock();
   const session = bindWhole(spec, refineMapping(model), scopeOf(model, options), options.cache);
   const symmetry = symmetryOf(session, model.refine);
+  const ledger = new Ledger(given, 'sample');
+  ledger.declare({ replay: model.refine, mapping: session.mapping });
   const forward = walkForward(session, {
     symmetry,
-    properties: model,
+    properties: ledger.counting(model),
+    onStep: stepCounter(ledger, session),
     twinsOf: symmetry?.twinsOf,
     worldsMax: options.worldsMax ?? model.refine.worldsMax,
     failFast: options.failFast ?? false,
@@ -79,6 +86,7 @@ export function refine(given: Model, spec: Spec, options: RefineOptions = {}): R
     edges: backward.edges,
     realised: backward.covered,
     excused: missing.length - open.length,
+    accounts: ledger.total(),
     missing: fewOfEach(open).map((edge) => describe(session, forward, edge)),
     ...(failure === undefined ? {} : { failure }),
   };
@@ -118,7 +126,8 @@ export function together(results: readonly [RefineResult, ...RefineResult[]]): R
     realised: sum(({ realised: covered }) => covered),
     excused: sum(({ excused: waived }) => waived),
     missing: results.flatMap(({ missing }) => missing),
-    scopes: results,
+    accounts: sumAccounts(...results.map(({ accounts }) => accounts)),
+    scopes: results.map(({ accounts: _, ...result }) => result),
     ...(failure === undefined ? {} : { failure }),
   };
 }

@@ -13,13 +13,15 @@ import { sceneOf } from '../explain/scene-of-run.ts';
 import { shrinkAndReport } from '../explain/shrink-and-report.ts';
 import { createSessionCache, type Session, type SessionCache } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
-import { DepthMeter, depthShortfalls } from '../replay/depth.ts';
+import { DepthMeter } from '../replay/depth.ts';
 import { createMeter, shortfallsOf } from '../replay/evidence.ts';
 import type { Played } from '../replay/play.ts';
 import { shrinkVariation, variedCount, variedHistories } from '../replay/varied-histories.ts';
+import { type Accounted, accountShortfalls } from '../result/accounts.ts';
 import type { Failure, ReplayResult } from '../result/result.ts';
 import { verdictOf } from '../result/result.ts';
 import type { Scene } from '../result/scene.ts';
+import { Ledger } from '../run/ledger.ts';
 import { failingScenario } from '../run/play-scenario.ts';
 import { defaultSeed, seedOfRound } from '../run/rounds.ts';
 import { type Checks, type Run, runEvents, runOnce } from '../run/run.ts';
@@ -51,14 +53,19 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
   const { session, checks } = fixed;
   const meter = createMeter(model, session);
   const depthMeter = new DepthMeter(model, { warns: options.buildsReport !== false });
+  const ledger = new Ledger(model, 'search');
   const onRun: OnRun = (stage, run) => {
     meter.add(run, run.refused, stage.session, stage.checks.model);
     depthMeter.add(run, stage.checks.model);
+    ledger.addRun(run, stage.checks.model);
     options.onHistory?.(run);
   };
   const lacking = (): readonly string[] => [
-    ...shortfallsOf(model, meter.total(), meter.timedNames()),
-    ...depthShortfalls(depthMeter.total()),
+    ...new Set([
+      ...shortfallsOf(model, meter.total(), meter.timedNames()),
+      // The evidence describes timed properties in more detail.
+      ...accountShortfalls(ledger.total().filter(({ kind }) => kind !== 'timed')),
+    ]),
   ];
   const search = (round: number): Searched => {
     const roundSeed = seedOfRound(seed, round);
@@ -70,14 +77,18 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
     if (random !== undefined) return { failure: { ...random, seed }, unjudged: first.unjudged };
     // Scenarios run after the random histories, because only a random failure can be shrunk.
     const scenarios = round === 0 ? model.scenarios : [];
-    const scripted = failingScenario(session, checks, scenarios, (run) =>
-      depthMeter.add(run, model),
-    );
+    let { unjudged } = first;
+    const scripted = failingScenario(session, checks, scenarios, (run, { name }) => {
+      depthMeter.add(run, model);
+      ledger.addRun(run, model);
+      ledger.add('scenarios', name);
+      if (run.unjudged !== undefined) unjudged += 1;
+    });
     if (scripted !== undefined)
-      return { failure: reportRun(session, checks, scripted, options), unjudged: first.unjudged };
+      return { failure: reportRun(session, checks, scripted, options), unjudged };
     const second = searchVaried({ spec, fixed }, onRun, { ...options, cache }, roundSeed);
     const failure = second.failure && { ...second.failure, seed };
-    return { failure, unjudged: first.unjudged + second.unjudged };
+    return { failure, unjudged: unjudged + second.unjudged };
   };
   let { failure, unjudged } = search(0);
   let rounds = 1;
@@ -94,6 +105,7 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
     seed,
     ...(rounds === 1 ? {} : { rounds }),
     ...measures,
+    accounts: ledger.total(),
     ...(Object.keys(depth).length === 0 ? {} : { depth }),
     shortfalls:
       unjudged > 0 ? [`${unjudged} histories could not be checked`, ...shortfalls] : shortfalls,
@@ -198,6 +210,23 @@ export function checkRecorded(
   const { session, checks } = stageOf(model, spec);
   const run = runOnce(session, checks, events, false, 'scripted');
   return { failure: failureOf(session, checks, run, options), unjudged: run.unjudged };
+}
+
+/** What an event list has shown that did not fail: its accounts, and the reason why a check could not finish, if any. */
+export function accountsOfEvents(
+  model: Model,
+  spec: Spec,
+  events: readonly Event[],
+): Accounted & Pick<Run, 'unjudged'> {
+  const { session, checks } = stageOf(model, spec);
+  const run = runEvents(session, checks, events);
+  const ledger = new Ledger(model, 'sample');
+  ledger.addRun(run, model);
+  // A list chooses its own faults and variation.
+  const accounts = ledger
+    .total()
+    .filter(({ kind }) => !['faults', 'settings', 'survives', 'clock'].includes(kind));
+  return { accounts, unjudged: run.unjudged };
 }
 
 /** The diagram data of an event list, whether it fails or not. */

@@ -21,6 +21,7 @@ export interface WalkOptions {
   readonly walks: number;
   /** The number of edges that one walk requests. */
   readonly stepsMax: number;
+  readonly onRun?: (run: Run) => void;
   readonly onProgress?: ((walks: number, total: number) => void) | undefined;
 }
 
@@ -51,6 +52,7 @@ export function walk(session: Session, checks: Checks, options: WalkOptions): Wa
   let done = 0;
   for (const choices of fc.sample(lists, { seed, numRuns: walks })) {
     const run = walker.walk(choices);
+    options.onRun?.(run);
     done += 1;
     options.onProgress?.(done, walks);
     if (run.found === undefined) continue;

@@ -4,6 +4,7 @@
  * event list can fail, so every failure replays. The searches take turns by counted effort and never by time, so a seed
  * determines all runs.
  */
+
 import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';
 import type { Model } from '../model/model.ts';
@@ -11,6 +12,7 @@ import { hasSpecification } from '../model/no-specification.ts';
 import type { Feature } from '../replay/features.ts';
 import { drawSetting, type Staged } from '../replay/varied-histories.ts';
 import { noCounts } from '../result/fuzz-result.ts';
+import { Ledger } from '../run/ledger.ts';
 import { createRandom, type Random, seedOf } from '../run/random.ts';
 import { checksOf, type Run, runEvents } from '../run/run.ts';
 import { type Stage, stageOf } from '../run/stage.ts';
@@ -29,6 +31,8 @@ export interface FuzzerOptions {
   readonly onState?: (state: Feature) => void;
   /** False leaves only the histories of replay, for comparison. */
   readonly isGuided?: boolean;
+  /** The search is one part of a verification, and need not reach all that the model declares. */
+  readonly isSample?: boolean | undefined;
 }
 
 /** The share of the effort that each search gets, if the model allows it. Each has its first run before any has a second. */
@@ -48,7 +52,9 @@ const shares = {
   preempted: 10,
   converging: 15,
 };
-type Search = keyof typeof shares;
+export type Search = keyof typeof shares;
+
+const allSearches = Object.keys(shares) as readonly Search[];
 
 /** The effort of one event, relative to one of a walk: with the simulator's strict checks and a specification, and without. */
 const [checkedEffort, settledEffort] = [12, 4];
@@ -68,15 +74,15 @@ interface Guided {
 
 export class Fuzzer {
   readonly counts = noCounts();
+  /** Of walks it counts only the properties of nodes. The rest counts once a walk is settled or checked. */
+  readonly ledger: Ledger;
   failing: Staged | undefined;
   readonly #spec: Spec;
   readonly #options: FuzzerOptions;
   readonly #random: Random;
   /** A second stream, so that the main searches draw the same numbers whichever others the model has. */
   readonly #sideRandom: Random;
-  readonly #spent = Object.fromEntries(
-    Object.keys(shares).map((each) => [each, 0]),
-  ) as typeof shares;
+  readonly #spent = Object.fromEntries(allSearches.map((each) => [each, 0])) as typeof shares;
   #confirmationEvents = 0;
   readonly #fixed: Required<Guided>;
   readonly #preempted: Guided;
@@ -91,17 +97,24 @@ export class Fuzzer {
   constructor(model: Model, spec: Spec, options: FuzzerOptions) {
     this.#spec = spec;
     this.#options = options;
+    this.ledger = new Ledger(model, options.isSample ? 'sample' : 'search');
     this.#random = createRandom(options.seed);
     this.#fixed = {
       model,
       stage: stageOf(model, spec),
-      explorer: new Explorer(model, this.#random, options),
+      explorer: new Explorer(this.ledger.counting(model), this.#random, options),
     };
     const random = createRandom(options.seed);
-    this.#preempted = { ...this.#fixed, explorer: new Explorer(model, random) };
+    this.#preempted = {
+      ...this.#fixed,
+      explorer: new Explorer(this.ledger.counting(model), random),
+    };
     this.#preemptions = preemptions(this.#preempted.explorer, random);
     this.#sideRandom = createRandom(seedOf(options.seed, 0, 'model'));
-    const explorer = new Explorer(model, this.#sideRandom, { ...options, focus: 'nodes' });
+    const explorer = new Explorer(this.ledger.counting(model), this.#sideRandom, {
+      ...options,
+      focus: 'nodes',
+    });
     this.#converging = { ...this.#fixed, explorer };
   }
 
@@ -109,9 +122,9 @@ export class Fuzzer {
     return Object.values(this.#spent).reduce((sum, each) => sum + each);
   }
 
-  /** Makes one run of the search that is furthest behind its share. */
-  next(): void {
-    const search = (Object.keys(shares) as Search[])
+  /** Makes one run of the search that is furthest behind its share. One of them must be possible. */
+  next(among = allSearches): void {
+    const search = among
       .filter((each) => this.#isPossible(each))
       .reduce((a, b) => (this.#spent[b] / shares[b] < this.#spent[a] / shares[a] ? b : a));
     const before = this.counts.events;
@@ -193,7 +206,10 @@ export class Fuzzer {
       const setting = drawSetting(this.#fixed.model, this.#random.below(2 ** 31));
       const model = inVariation(this.#fixed.model, { setting });
       const hasClock = setting === undefined || this.#random.chance(model.replay.clock?.share ?? 0);
-      const explorer = new Explorer(model, this.#random, { ...this.#options, hasClock });
+      const explorer = new Explorer(this.ledger.counting(model), this.#random, {
+        ...this.#options,
+        hasClock,
+      });
       this.#setting = { model, explorer };
     }
     this.#explore(canExplore(this.#setting.model) ? this.#setting : this.#fixed);
@@ -239,7 +255,7 @@ export class Fuzzer {
     const plain = { ...this.#fixed.stage.session, scope: model.replay, initial: explorer.initial };
     const ofCode = { ...checksOf(model), steps: false, invariants: false };
     const run = runEvents(plain, ofCode, eventsOf(outcome.trail));
-    this.#count(run);
+    this.#count(run, model);
     if (run.found !== undefined) this.#check(guided, { ...outcome, kind: 'suspect' });
   }
 
@@ -253,13 +269,15 @@ export class Fuzzer {
   }
 
   #conclude(stage: Stage, run: Run): void {
-    this.#count(run);
+    this.#count(run, stage.checks.model);
     this.counts.checkedRuns += 1;
     if (run.unjudged !== undefined) this.counts.unjudged += 1;
     if (run.found !== undefined) this.failing = { ...stage, run };
   }
 
-  #count({ steps, world }: Run): void {
+  #count(run: Run, model: Model): void {
+    const { steps, world } = run;
+    this.ledger.addRun(run, model);
     this.counts.runs += 1;
     this.counts.events += steps.length;
     this.counts.operations += world.history.filter((each) => each.return !== undefined).length;

@@ -3,6 +3,12 @@
 import type { Model } from '../model/model.ts';
 import { hasSpecification } from '../model/no-specification.ts';
 import type { Feature } from '../replay/features.ts';
+import {
+  type Account,
+  type Accounted,
+  accountShortfalls,
+  sumAccounts,
+} from '../result/accounts.ts';
 import { type FuzzCounts, type FuzzResult, noCounts } from '../result/fuzz-result.ts';
 import type { Failure } from '../result/result.ts';
 import { verdictOf } from '../result/result.ts';
@@ -16,11 +22,14 @@ export class FuzzTally {
   readonly states = new Map<Feature, readonly [seconds: number, events: number]>();
   /** The shortest one so far. */
   failure: Failure | undefined;
+  #accounts: readonly Account[] = [];
   #seconds = 0;
   #events = 0;
 
   /** `begun` is the second of the search at which the round began, after `eventsBefore` events of its process. */
-  add({ counts, seconds, states, failure }: FuzzRound, begun: number, eventsBefore = 0): void {
+  add(round: FuzzRound, begun: number, eventsBefore = 0): void {
+    const { counts, seconds, states, failure } = round;
+    this.#accounts = sumAccounts(this.#accounts, round.accounts);
     for (const name of Object.keys(this.counts) as (keyof FuzzCounts)[])
       this.counts[name] += counts[name];
     for (const [state, second, event] of states) {
@@ -40,11 +49,13 @@ export class FuzzTally {
     const { counts, failure, states } = this;
     const checksClients = (model.object ?? model.condition) !== undefined;
     const expectsAnswers = checksClients && model.evidence.operations > 0;
-    const shortfalls = [
+    const reasons = [
       ...(counts.unjudged > 0 ? [`${counts.unjudged} runs could not be checked`] : []),
       ...(counts.events === 0 ? ['no events occurred'] : []),
       ...(expectsAnswers && counts.operations === 0 ? ['no operation completed'] : []),
+      ...(counts.events === 0 ? [] : accountShortfalls(this.#accounts)),
     ];
+    const shortfalls = [...new Set(reasons)];
     return {
       verdict: verdictOf(failure, counts.unjudged, shortfalls),
       seed,
@@ -52,6 +63,7 @@ export class FuzzTally {
       specification: hasSpecification(model.replay),
       guided: canExplore(model),
       ...counts,
+      accounts: this.#accounts,
       states: states.size,
       lastNewStateAt: [...states.values()].reduce((last, [second]) => Math.max(last, second), 0),
       lateStates: [...states.values()].filter(([, event]) => event > this.#events / 2).length,
@@ -60,7 +72,7 @@ export class FuzzTally {
   }
 }
 
-export interface FuzzRound {
+export interface FuzzRound extends Accounted {
   readonly counts: FuzzCounts;
   /** The time of the search, without shrinking. */
   readonly seconds: number;

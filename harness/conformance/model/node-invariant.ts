@@ -1,11 +1,15 @@
-/** Invariants on the state of a single node. They check mechanisms that lie below the specification. */
+/** Invariants on the state of one node or of all. They check mechanisms that lie below the specification. */
+
 import type { NodeId } from '../../../impl/protocol.ts';
+import type { World } from '../../simulation/world.ts';
 import { failureOf, problemOf, synchronous } from './check-results.ts';
 import { forgetComparison } from './compared.ts';
 
 /** A property of one node's state, checked after each of its steps. See `nodeInvariant`. */
 export interface NodeInvariant {
   readonly name: string;
+  /** Set by `clusterInvariant`. The state is then the whole world. */
+  readonly ofCluster?: true;
   /** Whether the invariant is about this node. Default: always. */
   readonly appliesTo?: (state: unknown, node: NodeId) => boolean;
   /** Returns a description of the violation, or undefined if the invariant holds or does not apply to this node. */
@@ -37,6 +41,27 @@ export function nodeInvariant<State>(
       return failureOf(holds(state as State, node), name);
     },
   };
+}
+
+/**
+ * Defines an invariant over several nodes, for `Model.invariants`. It is checked at the start and after every event.
+ *
+ * @param name The property, as a statement. Reports print it.
+ * @param holds Gets the states of the nodes that are up, by name, and the world. Returns true, or else false or a
+ *   description of what is wrong.
+ * @example
+ * clusterInvariant<Member>('at most one node holds the token', (states) =>
+ *   [...states.values()].filter(({ hasToken }) => hasToken).length <= 1);
+ */
+export function clusterInvariant<State>(
+  name: string,
+  holds: (states: ReadonlyMap<NodeId, State>, world: World) => boolean | string,
+): NodeInvariant {
+  const holdsIn = (world: World): boolean | string => {
+    const running = [...world.nodes].filter(([, { up }]) => up);
+    return holds(new Map(running.map(([node, { state }]) => [node, state as State])), world);
+  };
+  return { ...nodeInvariant(name, () => true, holdsIn), ofCluster: true };
 }
 
 /** The first invariant that this state violates, with the description. */

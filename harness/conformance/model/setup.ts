@@ -6,7 +6,7 @@ import type { TimedProperty } from './timed/timed-property.ts';
 
 /** The properties of the nodes in one run, as a model's `checks` returns them. */
 export interface NodeChecks {
-  /** Invariants on the state of a single node, checked after each of its steps. */
+  /** Invariants on the state of one node (`nodeInvariant`) or of several (`clusterInvariant`). */
   readonly invariants?: readonly NodeInvariant[];
   /** Properties of a single step of a node. */
   readonly stepProperties?: readonly StepProperty[];

@@ -3,6 +3,7 @@
  * backward half needs (covered edges, reached states and the paths to them), and the first failure. refine.ts builds
  * the report of that failure in a separate run.
  */
+
 import type { Applied } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
@@ -14,6 +15,7 @@ import type { Allowed, Session } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
 import { checkNodeStep, checkNodes, hasNodeProperties } from '../run/node-properties.ts';
 import { createEdgeCoverage, type EdgeCoverage } from './edges.ts';
+import type { OnStep } from './step-accounts.ts';
 import type { Symmetry } from './symmetry.ts';
 import { type Answer, type Visitor, type Walk, type WalkOptions, walkWorlds } from './worlds.ts';
 
@@ -40,6 +42,8 @@ export interface ForwardOptions extends WalkOptions {
   readonly symmetry?: Symmetry | undefined;
   /** The model's node invariants and step properties. */
   readonly properties?: Pick<Model, 'invariants' | 'stepProperties'>;
+  /** Called with each step that the specification allows. */
+  readonly onStep?: OnStep;
 }
 
 export function walkForward(session: Session, options: ForwardOptions): Forward {
@@ -68,8 +72,10 @@ class StepChecker implements Visitor {
 
   readonly #symmetry: Symmetry | undefined;
   readonly #properties: ForwardOptions['properties'];
+  readonly #onStep: OnStep | undefined;
 
-  constructor(session: Session, { failFast, symmetry, properties = {} }: ForwardOptions) {
+  constructor(session: Session, { failFast, symmetry, properties = {}, onStep }: ForwardOptions) {
+    this.#onStep = onStep;
     this.#properties = hasNodeProperties(properties) ? properties : undefined;
     this.#session = session;
     this.#failFast = failFast;
@@ -111,6 +117,7 @@ class StepChecker implements Visitor {
       return this.#fail(from, step.event);
     }
     this.explained += 1;
+    this.#onStep?.(step, answer);
     if (!this.#holds((model) => checkNodeStep(model, step))) return this.#fail(from, step.event);
     const known = this.#states[to] as State;
     if (this.#within.has(known)) this.expanded.add(known);

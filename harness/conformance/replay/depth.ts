@@ -1,11 +1,12 @@
 /**
  * Statistics of the checks beside the main mapping: node properties, further mappings, settings, nodes that stay down,
- * and fairness. A check that never applied proves nothing, and makes the verdict `vacuous`.
+ * and fairness.
  */
 
 import type { Finding } from '../mapping/finding.ts';
 import type { Model } from '../model/model.ts';
 import type { Depth } from '../result/depth.ts';
+import { declared } from '../run/declared.ts';
 import { checkDuplicate, checkRetries } from '../run/message-checks.ts';
 import { changedOptions } from '../run/other-options.ts';
 import type { Run } from '../run/run.ts';
@@ -34,7 +35,8 @@ export class DepthMeter {
     this.#model = model;
     this.#runsToWarn = warns ? warnedRunsMax : 0;
     for (const { name } of [...invariants, ...stepProperties]) this.#properties.set(name, 0);
-    if (mappings.length > 0) for (const name of moduleNames(model)) this.#modules.set(name, 0);
+    if (mappings.length > 0)
+      for (const name of declared.specification(model)) this.#modules.set(name, 0);
   }
 
   /** `model` is the one that the run was played with, in its variation. */
@@ -90,16 +92,6 @@ export class DepthMeter {
   }
 }
 
-/** A module that is mapped twice is distinguished by its configuration. */
-function moduleNames({ mapping, mappings = [] }: Model): readonly string[] {
-  const names = [mapping.module];
-  for (const { mapping: further, config } of mappings) {
-    const name = further.module;
-    names.push(names.includes(name) ? `${name} (${config}, mapping ${names.length + 1})` : name);
-  }
-  return names;
-}
-
 function keepFirst(warnings: Map<string, string>, finding: Finding | undefined): void {
   if (finding === undefined || warnings.has(finding.class)) return;
   if (finding.kind === 'settled') warnings.set(finding.class, finding.message);
@@ -127,19 +119,6 @@ function settingsOf(settings: readonly unknown[]): NonNullable<Depth['settings']
     distinct: new Set(settings.map((setting) => JSON.stringify(setting))).size,
     values: Object.fromEntries([...fields].map(([name, texts]) => [name, listed(texts)])),
   };
-}
-
-/** Describes each check that never applied. */
-export function depthShortfalls(depth: Depth): readonly string[] {
-  const unused = (counts: Depth['modules'] = {}) =>
-    Object.keys(counts).filter((name) => counts[name] === 0);
-  return [
-    ...unused(depth.properties).map((name) => `'${name}' applied to no state or step`),
-    ...unused(depth.modules).map((name) => `the mapping of ${name} saw only stuttering steps`),
-    ...(depth.settings?.histories === 0 ? ['no history had a drawn setting'] : []),
-    ...(depth.survived === 0 ? ['no history settled with a node of `survives` down'] : []),
-    ...(depth.atRest === 0 ? ['no history came to rest, so `fairness` was never checked'] : []),
-  ];
 }
 
 /** The lines of a terminal report. With `details`, also the counts of properties and the values of settings. */

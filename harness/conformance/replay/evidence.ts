@@ -2,14 +2,10 @@
  * The statistics of a replay: its size, the spec actions covered, the effective faults and the operations checked. A
  * replay below the model's minimums proves nothing, and its verdict is `vacuous`.
  */
-import {
-  countFaults,
-  type FaultTallies,
-  noFaultCounts,
-} from '../../simulation/effective-faults.ts';
+
+import type { FaultTallies } from '../../simulation/effective-faults.ts';
 import type { Event } from '../../simulation/event.ts';
 import { type Fault, faultKinds } from '../../simulation/fault.ts';
-import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';
 import type { Session } from '../mapping/session.ts';
@@ -18,6 +14,7 @@ import type { Model } from '../model/model.ts';
 import type { FaultCount, ReplayResult } from '../result/result.ts';
 import { outcomeCounts, toHistory } from '../run/operations.ts';
 import type { Run } from '../run/run.ts';
+import { faultCountsOf } from '../run/run-counts.ts';
 import { addTimedRun, noTimedFigures, timedShortfalls } from './timed-evidence.ts';
 
 export type Measures = Pick<
@@ -85,7 +82,7 @@ export function createMeter(model: Model, session: Session): Meter {
         }
         for (const { name } of answer.actions) actions[name] = (actions[name] ?? 0) + 1;
       }
-      const faults = faultCountsOf(run);
+      const faults = faultCountsOf(run.steps);
       addFaultCounts(faults, injected, effective);
       const score = sampleScore(run, faults);
       if (played === session && score > (sample?.score ?? 0)) sample = { run, score };
@@ -200,16 +197,6 @@ function sampleScore({ steps, world, found }: Run, counts: FaultTallies): number
   const kinds = faultKinds.filter((fault) => counts[fault].effective > 0).length;
   const answers = world.history.filter(({ outcome }) => outcome?.type === 'ok').length;
   return 10 * kinds + Math.min(9, answers);
-}
-
-// Deciding whether a fault was effective runs handlers again, and a buggy one may throw.
-function faultCountsOf(run: Run): FaultTallies {
-  try {
-    return countFaults(run.steps);
-  } catch (error) {
-    if (error instanceof ProgramError) return noFaultCounts;
-    throw error;
-  }
 }
 
 // Every injection counts, but effective faults count once for each history: many in one history are one piece of

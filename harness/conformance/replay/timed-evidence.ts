@@ -3,23 +3,20 @@
 import type { Applied } from '../../simulation/apply.ts';
 import type { Model } from '../model/model.ts';
 import type { TimedFigures } from '../result/depth.ts';
-import { ObservedRun } from '../run/timed-monitor.ts';
+import { timedCountsOf } from '../run/run-counts.ts';
 
 export const noTimedFigures: TimedFigures = { histories: 0, properties: {} };
 
 /** Adds the steps of one run to the figures. */
 export function addTimedRun(
   figures: TimedFigures,
-  { timed = [] }: Pick<Model, 'timed'>,
+  model: Pick<Model, 'timed'>,
   steps: readonly Applied[],
 ): TimedFigures {
   if (steps.at(-1)?.after.clock === undefined) return figures;
-  const run = new ObservedRun(timed);
-  for (const step of steps) run.take(step);
   const properties = new Map(Object.entries(figures.properties));
   const uncounted = new Set(figures.uncounted);
-  for (const [index, { name }] of timed.entries()) {
-    const counts = run.observers[index]?.counts?.();
+  for (const [name, counts] of timedCountsOf(steps, model)) {
     if (counts === undefined) {
       uncounted.add(name);
       continue;

@@ -1,4 +1,5 @@
 /** The result of `lockstep fuzz` and of that part of `verify`, as `--json` prints it: the rounds of all processes together. */
+import type { Accounted } from './accounts.ts';
 import type { Failure, Verdict } from './result.ts';
 
 export interface FuzzCounts {
@@ -18,7 +19,7 @@ export function noCounts(): FuzzCounts {
   return { runs: 0, checkedRuns: 0, events: 0, operations: 0, unjudged: 0, unconfirmed: 0 };
 }
 
-export interface FuzzResult extends Readonly<FuzzCounts> {
+export interface FuzzResult extends Readonly<FuzzCounts>, Accounted {
   readonly verdict: Verdict;
   readonly seed: number;
   /** The time of the longest search, without loading and shrinking. */

@@ -8,6 +8,7 @@ import type { Fault } from '../../simulation/fault.ts';
 import type { Expectation, Scope } from '../model/model.ts';
 import type { Provenance } from '../model/revision.ts';
 import type { Variation } from '../model/settings.ts';
+import type { Accounted } from './accounts.ts';
 import type { BlameSummary } from './blame.ts';
 import type { Depth, TimedFigures } from './depth.ts';
 import type { Outlined } from './outline.ts';
@@ -172,7 +173,7 @@ export interface GuardCoverage {
 }
 
 /** The result of replay: random histories of the code, checked against the specification and for consistency. */
-export interface ReplayResult {
+export interface ReplayResult extends Accounted {
   /** The rounds of histories, if the first gave too little evidence. The figures are those of all rounds. */
   readonly rounds?: number;
   readonly verdict: Verdict;
@@ -223,7 +224,7 @@ export interface MissingEdge {
 }
 
 /** The result of refine: the exhaustive comparison of code and specification at small bounds, in both directions. */
-export interface RefineResult {
+export interface RefineResult extends Accounted {
   readonly verdict: Verdict;
   readonly seconds: number;
   /** The configuration of the first scope. */
@@ -257,7 +258,7 @@ export interface UntakenEdge extends MissingEdge {
 }
 
 /** The result of drive: behaviours chosen in the specification's state graph, and performed by the code. */
-export interface DriveResult {
+export interface DriveResult extends Accounted {
   readonly verdict: Verdict;
   readonly seconds: number;
   /** Edge coverage of the whole graph at the bounds of refine. Absent if only walks were requested. */

@@ -1,4 +1,5 @@
 /** The result of a soak, as plain JSON data. */
+import type { Accounted } from './accounts.ts';
 import type { Verdict } from './result.ts';
 
 /** One bound of the model, and the figure that came closest to it. */
@@ -28,7 +29,7 @@ export interface SoakFailure {
 }
 
 /** The result of `soakModel`. */
-export interface SoakResult {
+export interface SoakResult extends Accounted {
   readonly verdict: Verdict;
   readonly seed: number;
   /** The factor on the length of the phases. */

@@ -1,5 +1,6 @@
 /** The results of a whole verification: the parts of result.ts together, as `--json` prints them. */
 
+import type { Accounted } from './accounts.ts';
 import type { FuzzResult } from './fuzz-result.ts';
 import type { MutantsResult } from './mutants-result.ts';
 import type { CheckResult, DriveResult, RefineResult, ReplayResult, Verdict } from './result.ts';
@@ -22,7 +23,7 @@ export const allParts: readonly Part[] = [...checkingParts, 'unchecked'];
 export type PartResult<P extends Part = Part> = NonNullable<ProtocolResult[P]>;
 
 /** The result of `verify` for one protocol: the result of each part, and the worst of their verdicts. */
-export interface ProtocolResult {
+export interface ProtocolResult extends Accounted {
   readonly name: string;
   /** The model's topic. */
   readonly topic?: string;

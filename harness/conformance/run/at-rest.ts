@@ -71,7 +71,7 @@ function enabledFairSteps(
   const state = session.stateOf(world);
   try {
     if (!spec.withinConstraints(state)) return undefined;
-    return fairSuccessors(spec, state, (action) => !Object.hasOwn(waived, action)).filter((step) =>
+    return fairSuccessors(spec, state, (action) => !Object.hasOwn(waived, action))?.filter((step) =>
       spec.withinConstraints(step.state),
     );
   } catch (error) {

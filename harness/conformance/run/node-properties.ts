@@ -1,4 +1,4 @@
-/** Checks the properties of single nodes in simulated runs: node invariants, step properties and compaction. */
+/** Checks the properties of nodes in simulated runs: invariants, step properties and compaction. */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { showValue } from '../../simulation/describe.ts';
@@ -23,13 +23,14 @@ export function hasNodeProperties({ invariants = [], stepProperties = [] }: Prop
   return invariants.length + stepProperties.length > 0;
 }
 
-/** The first violated invariant of any node. Throws ModelError if an invariant throws. */
+/** The first violated invariant of any node or of the cluster. Throws ModelError if an invariant throws. */
 export function checkNodes(
   model: Properties,
   world: World,
   onApplied?: OnApplied,
 ): Finding | undefined {
-  return firstOf(world.nodes.keys(), (node) => checkNode(model, world, node, onApplied));
+  const subjects = [...world.nodes.keys(), undefined];
+  return firstOf(subjects, (node) => checkState(model, world, node, onApplied));
 }
 
 const handled: readonly string[] = ['deliver', 'timer', 'sync', 'call', 'input'];
@@ -37,12 +38,22 @@ const handled: readonly string[] = ['deliver', 'timer', 'sync', 'call', 'input']
 /** Checks a step, and the state that it leads to. Throws ModelError if a property throws. */
 export function checkNodeStep(
   model: Properties,
+  step: Applied,
+  onApplied?: OnApplied,
+): Finding | undefined {
+  return (
+    checkOwnStep(model, step, onApplied) ?? checkState(model, step.after, undefined, onApplied)
+  );
+}
+
+function checkOwnStep(
+  model: Properties,
   { node, event, effects, before, after }: Applied,
   onApplied?: OnApplied,
 ): Finding | undefined {
   const [was, is] = [before.nodes.get(node), after.nodes.get(node)];
   if (is?.up !== true) return undefined;
-  if (event.type === 'restart') return checkNode(model, after, node, onApplied);
+  if (event.type === 'restart') return checkState(model, after, node, onApplied);
   if (!handled.includes(event.type)) return undefined;
   const step: NodeStep = {
     node,
@@ -65,7 +76,7 @@ export function checkNodeStep(
       return violatedProperty(name, `a step of ${node} violates '${name}'${why}`, details);
     }),
   );
-  return found ?? checkNode(model, after, node, onApplied);
+  return found ?? checkState(model, after, node, onApplied);
 }
 
 const changesMax = 4;
@@ -84,24 +95,29 @@ function changeLines({ before, after }: NodeStep): readonly string[] {
   return lines.length === 0 ? ['The state did not change.'] : lines;
 }
 
-function checkNode(
+/** The invariants of one node, or without a node those of the cluster. */
+function checkState(
   { invariants = [] }: Properties,
   world: World,
-  node: NodeId,
+  node: NodeId | undefined,
   onApplied: OnApplied,
 ): Finding | undefined {
-  const state = world.nodes.get(node)?.state;
-  if (world.nodes.get(node)?.up !== true) return undefined;
-  return firstOf(invariants, ({ name, appliesTo, violation }) =>
+  const isCluster = node === undefined;
+  if (!isCluster && world.nodes.get(node)?.up !== true) return undefined;
+  const [state, subject] = isCluster
+    ? [world, 'the cluster']
+    : [world.nodes.get(node)?.state, node];
+  const own = invariants.filter(({ ofCluster = false }) => ofCluster === isCluster);
+  return firstOf(own, ({ name, appliesTo, violation }) =>
     callModel(`the invariant '${name}'`, () => {
-      if (appliesTo?.(state, node) === false) return undefined;
+      if (appliesTo?.(state, subject) === false) return undefined;
       onApplied?.(name);
       forgetComparison();
-      const problem = problemOf(violation(state, node), name);
+      const problem = problemOf(violation(state, subject), name);
       if (problem === undefined) return undefined;
       return violatedProperty(
         name,
-        `the state of ${node} violates '${name}': ${problem}`,
+        `the state of ${subject} violates '${name}': ${problem}`,
         comparisonLines(),
       );
     }),

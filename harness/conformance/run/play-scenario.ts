@@ -1,4 +1,4 @@
-/** Runs the scenarios of a model. Each gets the usual checks, and then its own assertion. */
+/** Runs the scenarios of a model. Each gets the usual checks, those of settling if it ends with that, and then its own assertion. */
 
 import { describeEvent } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
@@ -19,13 +19,17 @@ export function failingScenario(
   session: Session,
   checks: Checks,
   scenarios: Iterable<Scenario> = [],
-  onRun?: (run: Run) => void,
+  onRun?: (run: Run, scenario: Scenario) => void,
 ): Failing | undefined {
   for (const scenario of scenarios) {
     const run = startRun(session, checks);
-    const impossible = problemIn(() => play(run, scenario.events));
-    const finished = run.finish(false);
-    onRun?.(finished);
+    const settles = scenario.events.at(-1) === 'settle';
+    const impossible = problemIn(() =>
+      play(run, scenario.events.slice(0, settles ? -1 : undefined)),
+    );
+    const eventsMax = Math.max(settlingMax, checks.model.replay.settleEventsMax ?? 0);
+    const finished = run.finish(settles && impossible === undefined, { eventsMax });
+    onRun?.(finished, scenario);
     if (finished.found !== undefined) return { ...finished, found: finished.found };
     const problem =
       impossible ??

@@ -110,7 +110,7 @@ export interface OpenRun {
    */
   take(event: Event, scripted?: 'scripted'): boolean;
   /** Ends the run and checks the client history. With `settles`, the faults stop and the world is settled first. */
-  finish(settles: boolean): Run;
+  finish(settles: boolean, options?: SettleOptions): Run;
 }
 
 /** How many events settling may take, unless the model says otherwise. Each message in flight adds its delivery and a reply. */
@@ -144,7 +144,7 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
     if (!checks.nodes) return undefined;
     const { before, after, node } = step;
     const crashed = before.nodes.get(node)?.crashes !== after.nodes.get(node)?.crashes;
-    if (crashed) return checkCompaction(model, after, [node]);
+    if (crashed) return checkCompaction(model, after, [node]) ?? checkNodeStep(model, step, count);
     return (
       checkNodeStep(model, step, count) ?? (model.messageChecks && checkDuplicate(model, step))
     );
@@ -177,12 +177,12 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
     });
     found = error ?? found;
   };
-  const finish = (settles: boolean): Run => {
+  const finish = (settles: boolean, options: SettleOptions = {}): Run => {
     const chosen = steps.length;
     const { down, restartSetting } = model.replay.variation ?? {};
     if (settles && found === undefined) {
       if (restartSetting !== undefined) settleWithRestart(open, scope);
-      else if (down === undefined) settleAndCheck({});
+      else if (down === undefined) settleAndCheck(options);
       else settleWithNodesDown(open, scope, down);
     }
     if (found === undefined) ({ found, unjudged } = checkClients(checks, { world, steps }));

@@ -193,7 +193,7 @@ export class Session {
     const hasFault = kind === 'transient faults' || kind === 'lasting fault';
     for (const check of this.plan.model.soak.checks ?? []) {
       if (!('withinTicks' in check)) continue;
-      this.checked.add(check.name);
+      if (!hasFault) this.checked.add(check.name);
       const result = hasFault || check.holds(this.view());
       if (failureOf(result, check.name) === undefined) {
         this.#falseSince.delete(check);

@@ -20,6 +20,7 @@ export class StepChecks {
   disturbedUntil = Number.NEGATIVE_INFINITY;
   readonly #applied = new Set<string>();
   readonly #invariants: readonly NodeInvariant[];
+  readonly #ofCluster: readonly NodeInvariant[];
   readonly #stepProperties: readonly StepProperty[];
   readonly #timed: readonly TimedProperty[];
   #observers: readonly { readonly name: string; readonly observer: TimedObserver }[] = [];
@@ -34,7 +35,9 @@ export class StepChecks {
     this.#plan = plan;
     this.#driver = driver;
     this.#onViolation = onViolation;
-    this.#invariants = resolved(soak.invariants, setting) ?? model.invariants ?? [];
+    const invariants = resolved(soak.invariants, setting) ?? model.invariants ?? [];
+    this.#invariants = invariants.filter(({ ofCluster }) => !ofCluster);
+    this.#ofCluster = invariants.filter(({ ofCluster }) => ofCluster);
     this.#stepProperties = resolved(soak.stepProperties, setting) ?? model.stepProperties ?? [];
     this.#timed = resolved(soak.timed, setting) ?? model.timed ?? [];
   }
@@ -56,6 +59,7 @@ export class StepChecks {
       observer: observe(initial, { reportsDisturbances: true }),
     }));
     for (const [node, state] of initial) this.#checkState(node, state);
+    this.#checkCluster();
   }
 
   step(step: TimedStep): void {
@@ -63,6 +67,7 @@ export class StepChecks {
     if (after === undefined) this.checkCompaction(node);
     else if (after !== before) this.#checkState(node, after);
     if (this.#stepProperties.length > 0 && after !== undefined) this.#checkStep(step);
+    this.#checkCluster();
     this.#observe(step);
   }
 
@@ -122,6 +127,13 @@ export class StepChecks {
     const violated = violatedNodeInvariant(this.#invariants, state, node);
     if (violated !== undefined)
       this.#onViolation(violated.name, withValues(violated.problem), node);
+  }
+
+  #checkCluster(): void {
+    if (this.#ofCluster.length === 0) return;
+    for (const { name } of this.#ofCluster) this.#applied.add(name);
+    const violated = violatedNodeInvariant(this.#ofCluster, this.#driver.world(), '');
+    if (violated !== undefined) this.#onViolation(violated.name, withValues(violated.problem));
   }
 
   #checkStep({ node, event, effects, before, after }: TimedStep): void {

@@ -1,7 +1,9 @@
 /** Adds up the runs of a soak: the figures, the status of each bound, and what is too little evidence. */
 
 import { stressConditions } from '../model/stress-scope.ts';
+import { zeroText } from '../result/accounts.ts';
 import type { SoakBoundResult, SoakResult } from '../result/soak-result.ts';
+import { Ledger } from '../run/ledger.ts';
 import { rounded } from './explain.ts';
 import type { Run } from './phases.ts';
 import {
@@ -25,12 +27,14 @@ type Totals = Pick<
   | 'successes'
   | 'faults'
   | 'bounds'
+  | 'accounts'
   | 'checked'
   | 'notChecked'
 >;
 
 export class Summary {
   readonly #model: SoakedModel;
+  readonly #ledger: Ledger;
   readonly #counts = { runs: 0, events: 0, ticks: 0, operations: 0, successes: 0 };
   readonly #faults = new Map<string, number>();
   /** For each bound, the figure that came closest to its limit, or else the largest. */
@@ -47,6 +51,7 @@ export class Summary {
 
   constructor(model: SoakedModel) {
     this.#model = model;
+    this.#ledger = new Ledger(model, 'sample');
   }
 
   add(run: Run): void {
@@ -72,6 +77,7 @@ export class Summary {
     for (const [name, hasApplied] of stepChecks.coverage())
       (hasApplied ? this.#checked : this.#unapplied).add(name);
     this.#addHistory(run);
+    this.#account(run);
     const { successesMin = 20 } = this.#model.soak;
     if (isExhausted)
       this.#exhausted.push(
@@ -92,6 +98,24 @@ export class Summary {
     }
   }
 
+  /** A requirement counts once for each run that evaluated it. */
+  #account({ session, history, faults }: Run): void {
+    const ledger = this.#ledger;
+    for (const [name, count] of faults) ledger.add('faults', name, count);
+    for (const name of session.checked) ledger.add('soak.checks', name);
+    for (const { name } of session.figures) ledger.add('soak.bounds', name);
+    for (const [name, hasApplied] of session.stepChecks.coverage()) {
+      if (name === 'compaction') ledger.add(name);
+      for (const kind of ['invariants', 'stepProperties', 'timed'] as const)
+        ledger.add(kind, name, hasApplied);
+    }
+    const isAnswered = session.driver.history.some(({ outcome }) => outcome?.type === 'ok');
+    for (const { name } of history.filter(({ verdict }) => verdict === 'ok')) {
+      if (name === 'linearizability') ledger.add('object', '', isAnswered);
+      ledger.add('condition', name);
+    }
+  }
+
   totals(): Totals {
     const injected = transientFaultsOf(this.#model);
     const omitted = this.#model.replay.faults.filter((kind) => !injected.includes(kind));
@@ -99,6 +123,7 @@ export class Summary {
       ...this.#counts,
       faults: Object.fromEntries(this.#faults),
       bounds: boundNames.flatMap((name) => this.#boundOf(name) ?? []),
+      accounts: this.#ledger.total(),
       checked: [...this.#checked],
       notChecked: [
         ...this.#skipped,
@@ -142,7 +167,11 @@ export class Summary {
     const unmeasured = [...this.#limits.keys()].filter((name) => !this.#worst.has(name));
     return [
       ...idle.map((name) => `the fault "${name}" never took effect under load`),
-      ...unmeasured.map((name) => `the bound ${name} is stated, but no run measured it`),
+      ...unmeasured.map((name) => zeroText({ kind: 'soak.bounds', name })),
+      ...this.#ledger
+        .total()
+        .filter(({ kind, count }) => kind === 'soak.checks' && count === 0)
+        .map(zeroText),
       ...this.#uncheckedAnywhere().map(
         (name) => `only the soak checks "${name}", and it never applied or was never decided`,
       ),

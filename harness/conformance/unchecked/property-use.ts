@@ -71,8 +71,8 @@ export function addReads(reads: Reads, { model, initial, steps }: SampledRun): v
     });
     for (const observer of observers) ignoringErrors(() => observer.step(view()));
     if (after.nodes.get(node)?.up !== true) continue;
-    for (const { violation } of sampled.has(step) ? invariants : [])
-      ignoringErrors(() => violation(watched(after, node), node));
+    for (const { violation, ofCluster } of sampled.has(step) ? invariants : [])
+      ignoringErrors(() => violation(ofCluster ? view().world : watched(after, node), node));
     if (!isHandled(step)) continue;
     for (const { appliesTo, holds } of stepProperties)
       ignoringErrors(() => appliesTo(view()) && holds(view()));

@@ -9,13 +9,13 @@ import { loadGrammar } from '../../../harness/tla/syntax/grammar.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
-function fairActions(isFair: string) {
+function fairActions(isFair: string, times = 'Nat') {
   const text = `---- MODULE Clock ----
 EXTENDS Naturals
 VARIABLES now, done
 Tick(time) == time > now /\\ now' = time /\\ UNCHANGED done
 Finish(n) == n \\notin done /\\ done' = done \\cup {n} /\\ UNCHANGED now
-Next == (\\E time \\in Nat : Tick(time)) \\/ \\E n \\in 1..2 : Finish(n)
+Next == (\\E time \\in ${times} : Tick(time)) \\/ \\E n \\in 1..2 : Finish(n)
 Spec == now = 0 /\\ done = {} /\\ [][Next]_<<now, done>> /\\ WF_<<now, done>>(${isFair})
 ====`;
   const spec = loadSpec({
@@ -24,7 +24,7 @@ Spec == now = 0 /\\ done = {} /\\ [][Next]_<<now, done>> /\\ WF_<<now, done>>(${
     config: { text: 'SPECIFICATION Spec', file: 'Clock.cfg' },
   });
   const [state = []] = spec.initialStates();
-  return fairSuccessors(spec, state, () => true).map(({ action, args }) => [action, ...args]);
+  return fairSuccessors(spec, state, () => true)?.map(({ action, args }) => [action, ...args]);
 }
 
 test('a fair action is found beside one with an infinite domain', () => {
@@ -33,4 +33,9 @@ test('a fair action is found beside one with an infinite domain', () => {
 
 test('a fair action with an infinite domain is an error, and not an empty list', () => {
   expect(() => fairActions('Tick(5)')).toThrow(EvaluationError);
+});
+
+test('of a billion successors, only the first are tried', () => {
+  expect(fairActions('Tick(5)', '1..1000000000')).toEqual([['Tick', 5]]);
+  expect(fairActions('Finish(2)', '1..1000000000')).toBeUndefined();
 });

@@ -45,7 +45,7 @@ export const mapping: Rule = section<Mapping>({
 
 export const nodeChecks: Table<NodeChecks> = {
   invariants: listOf(
-    section<NodeInvariant & { ofCluster: true }>({
+    section<NodeInvariant>({
       name,
       appliesTo: callback,
       violation: required(callback),

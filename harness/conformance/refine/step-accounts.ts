@@ -1,0 +1,32 @@
+/** The accounts of an exhaustive search, which sees single steps and no whole runs. */
+import type { Applied } from '../../simulation/apply.ts';
+import { type Fault, faultKinds } from '../../simulation/fault.ts';
+import type { Explained, Session } from '../mapping/session.ts';
+import type { Ledger } from '../run/ledger.ts';
+import { faultCountsOf } from '../run/run-counts.ts';
+
+/** A network that keeps every message has these faults in each delivery. */
+const faultsOfSet: readonly Fault[] = ['loss', 'duplication', 'reordering', 'partition'];
+
+export type OnStep = (step: Applied, answer: Explained) => void;
+
+export function stepCounter(ledger: Ledger, { scope, mapping }: Session): OnStep {
+  const ofDeliveries =
+    scope.options.network === 'set'
+      ? faultsOfSet
+      : scope.faults.filter((fault) => fault === 'reordering');
+  // Counting runs handlers again, and events of one shape have the same faults.
+  const byShape = new Map<string, readonly Fault[]>();
+  const faultsOf = (step: Applied): readonly Fault[] => {
+    const counts = faultCountsOf([step]);
+    const own = faultKinds.filter((fault) => counts[fault].injected > 0);
+    return [...new Set([...own, ...(step.event.type === 'deliver' ? ofDeliveries : [])])];
+  };
+  return (step, { kind }) => {
+    const { event } = step;
+    const shape = `${event.type} ${Object.keys(event)} ${'kept' in event && event.kept?.writes === 'cache'}`;
+    if (!byShape.has(shape)) byShape.set(shape, faultsOf(step));
+    for (const fault of byShape.get(shape) ?? []) ledger.add('faults', fault);
+    if (kind === 'actions') ledger.add('specification', mapping.module);
+  };
+}

@@ -1,0 +1,79 @@
+/** The accounts of a check: how often it evaluated each requirement of the model, and tried each fault and variation. */
+
+/** What a count of zero means, for each kind of account. Most kinds are fields of the model. */
+const zeroTexts = {
+  configs: (name) => `${name} was not model-checked`,
+  specification: (name) => `the mapping of ${name} saw only stuttering steps`,
+  object: () => 'no operation completed',
+  condition: (name) => `the condition '${name}' was never decided`,
+  invariants: (name) => `'${name}' applied to no state or step`,
+  stepProperties: (name) => `'${name}' applied to no state or step`,
+  timed: (name) => `timed property "${name}" was never decided`,
+  settled: () => 'no run was settled, so `settled` was never checked',
+  scenarios: (name) => `the scenario '${name}' did not run`,
+  fairness: () => 'no history came to rest, so `fairness` was never checked',
+  messageChecks: (name) => `\`messageChecks\` never checked ${name}`,
+  compaction: () => 'no program with `compacted` had records, so `compaction` was never checked',
+  'soak.checks': (name) => `the check "${name}" was never evaluated`,
+  'soak.bounds': (name) => `the bound ${name} is stated, but no run measured it`,
+  faults: (name) => `the fault '${name}' was never injected`,
+  settings: () => 'no history had a drawn setting',
+  survives: (name) => `no history settled with ${name || 'a node'} of \`survives\` down`,
+  clock: () => 'no history ran on a clock',
+} as const satisfies Record<string, (name: string) => string>;
+
+export type AccountKind = keyof typeof zeroTexts;
+
+/** One requirement, fault or variation of a model, and how often a check evaluated or injected it. */
+export interface Account {
+  readonly kind: AccountKind;
+  /** Empty if the model can have only one of this kind. */
+  readonly name: string;
+  /** In the unit that fits the kind: steps, operations or runs. */
+  readonly count: number;
+  /** Whether a count of zero makes the verdict `vacuous`. Otherwise the check leaves it out by design, or it cannot apply. */
+  readonly required: boolean;
+}
+
+export interface Accounted {
+  /** Absent in the results of earlier versions. */
+  readonly accounts?: readonly Account[];
+}
+
+export function sumAccounts(...lists: readonly Accounted['accounts'][]): readonly Account[] {
+  const sums = new Map<string, Account>();
+  for (const account of lists.flatMap((list) => list ?? [])) {
+    const key = `${account.kind} ${account.name}`;
+    const { count = 0, required = false } = sums.get(key) ?? {};
+    sums.set(key, {
+      ...account,
+      count: count + account.count,
+      required: required || account.required,
+    });
+  }
+  return [...sums.values()];
+}
+
+export function zeroText({ kind, name }: Pick<Account, 'kind' | 'name'>): string {
+  return zeroTexts[kind](name);
+}
+
+/** The reasons for a `vacuous` verdict. */
+export function accountShortfalls(accounts: readonly Account[]): readonly string[] {
+  return accounts.filter(({ required, count }) => required && count === 0).map(zeroText);
+}
+
+const namesMax = 3;
+
+/** The remark beside an `ok`, such as `not checked: soak.bounds, faults (partition)`. Empty if no count is zero. */
+export function notCheckedRemark({ accounts = [] }: Accounted): string {
+  const parts = Object.keys(zeroTexts).flatMap((kind) => {
+    const all = accounts.filter((account) => account.kind === kind);
+    const names = all.filter(({ count }) => count === 0).map(({ name }) => name);
+    if (names.length === 0) return [];
+    if (names.length === all.length) return [kind];
+    const which = names.length > namesMax ? `${names.length} of ${all.length}` : names.join('; ');
+    return [`${kind} (${which})`];
+  });
+  return parts.length === 0 ? '' : `not checked: ${parts.join(', ')}`;
+}

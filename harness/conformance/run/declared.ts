@@ -1,0 +1,82 @@
+/** What a model declares: the names of its requirements, faults and variations, by kind. */
+import { type Fault, usualFaults } from '../../simulation/fault.ts';
+import type { Model } from '../model/model.ts';
+import { hasSpecification } from '../model/no-specification.ts';
+import type { AccountKind } from '../result/accounts.ts';
+
+/** `soakModel` accepts a model with only the fields that it needs. */
+export type Declaring = Partial<Omit<Model, 'replay'>> & {
+  readonly replay: Partial<Model['replay']> & Pick<Model['replay'], 'protocol' | 'faults'>;
+};
+
+const namesOf = (items: readonly { readonly name: string }[] = []): readonly string[] =>
+  items.map(({ name }) => name);
+const oneIf = (given: unknown): readonly string[] => (given ? [''] : []);
+
+export const declared: Record<AccountKind, (model: Declaring) => readonly string[]> = {
+  configs: ({ configs = [] }) => configs.map(({ file }) => file),
+  specification: moduleNames,
+  object: ({ object }) => oneIf(object),
+  condition: ({ condition }) => namesOf(condition && [condition]),
+  invariants: ({ invariants }) => namesOf(invariants),
+  stepProperties: ({ stepProperties }) => namesOf(stepProperties),
+  timed: ({ timed }) => namesOf(timed),
+  settled: ({ replay }) => oneIf(replay.settled ?? replay.protocol.clients.length),
+  scenarios: ({ scenarios }) => namesOf(scenarios),
+  fairness: ({ fairness }) => oneIf(fairness),
+  messageChecks: ({ messageChecks }) => (messageChecks ? ['duplicates', 'retries'] : []),
+  compaction: ({ compaction, replay: { protocol } }) =>
+    oneIf(compaction ?? protocol.nodes.some((node) => protocol.program(node).compacted)),
+  'soak.checks': ({ soak }) => namesOf(soak?.checks),
+  'soak.bounds': ({ soak }) =>
+    Object.entries(soak?.bounds ?? {}).flatMap(([name, bound]) =>
+      bound === undefined || 'waived' in Object(bound) ? [] : [name],
+    ),
+  faults: ({ replay }) => replay.faults,
+  settings: ({ replay }) => oneIf(replay.settings),
+  survives: ({ replay }) => (replay.survives ?? []).map((nodes) => survivorName(replay, nodes)),
+  clock: ({ replay }) => oneIf(replay.clock?.share),
+};
+
+/** Each set of `survives` has its own account, unless settings vary the nodes. */
+export function survivorName({ settings }: Declaring['replay'], nodes: readonly string[]): string {
+  return settings === undefined ? nodes.join(' and ') : '';
+}
+
+/** The main module comes first. One that is mapped twice is distinguished by its configuration. */
+function moduleNames({ mapping, mappings = [], replay }: Declaring): readonly string[] {
+  if (mapping === undefined || !hasSpecification({ config: replay.config ?? '' })) return [];
+  const names = [mapping.module];
+  for (const { mapping: further, config } of mappings) {
+    const name = further.module;
+    names.push(names.includes(name) ? `${name} (${config}, mapping ${names.length + 1})` : name);
+  }
+  return names;
+}
+
+/** Whether the random runs of the replay scope must reach this item. The others belong to another check, or may not apply. */
+export function isRequiredOfRuns(model: Declaring, kind: AccountKind, name: string): boolean {
+  const { faults, clock } = model.replay;
+  switch (kind) {
+    case 'configs':
+    case 'scenarios':
+    case 'soak.checks':
+    case 'soak.bounds':
+      return false;
+    case 'timed':
+      return clock !== undefined || model.soak === undefined;
+    case 'messageChecks':
+      return name === 'retries' || faults.includes('duplication');
+    case 'compaction':
+      return model.compaction !== undefined;
+    case 'faults':
+      return !defaultFaults(faults).includes(name as Fault);
+    default:
+      return true;
+  }
+}
+
+/** The faults that a scope has taken over as `usualFaults`, without choosing each. */
+export function defaultFaults(faults: readonly Fault[]): readonly Fault[] {
+  return usualFaults.every((fault) => faults.includes(fault)) ? usualFaults : [];
+}

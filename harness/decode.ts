@@ -88,6 +88,12 @@ const strayHint =
 function refuseZero(bytes: Uint8Array, name: string): void {
   const zero = bytes.indexOf(0);
   if (zero < 0) return;
+  if (bytes.length >= 8 && bytes.subarray(0, 8).every((byte) => byte === 0))
+    throw new InputError(
+      'no text',
+      `${name} begins with zero bytes: this is a binary file, or a log that was truncated while open, as by logrotate's copytruncate`,
+      "If it is a log, remove them with tr -d '\\000'.",
+    );
   const before = new TextDecoder().decode(bytes.subarray(0, zero)).replace(/\r\n?/g, '\n');
   const { line, column } = placeIn(before, before.length);
   throw new InputError(

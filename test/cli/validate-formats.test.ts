@@ -55,6 +55,11 @@ const formats: Readonly<Record<string, (entry: Entry) => string>> = {
   'text with no-break spaces': (each) =>
     `${each.time} INFO ${sentence(each)}`.replaceAll(' ', '\xa0'),
   'JSON with a coloured message': (each) => json({ ...each, msg: `\x1b[1m${each.msg}\x1b[0m` }),
+  'text with other escape sequences': (each) =>
+    `${each.time} INFO ${sentence(each).replace('in term', '\x1b[K\x1b[?25l\x1b]8;;file:a\x1b\\in\x1b]8;;\x07\x1b(B term')}`,
+  'text with wide spaces': (each) => `${each.time} INFO ${sentence(each).replaceAll(' ', ' \t')}`,
+  'JSON with line breaks in the message': (each) =>
+    json({ ts: each.time, msg: sentence(each).replaceAll(' ', '\r\n ') }),
   'JSON in Docker': (each) => docker(each.time, `${untimed(each)}\n`),
   'logfmt in Docker, which saw it late': (each) =>
     docker('2031-05-07T00:00:00Z', `${logfmt(each)}\n`),

@@ -210,3 +210,91 @@ test('the default limit on unlogged steps decides no verdict', async () => {
   own.change('Sample.tla', 't = term + 1', 't = term + 1 /\\ t < 9');
   expect((await run(400)).verdict).toBe('violation');
 });
+
+describe('a message with several lines', () => {
+  const postgres = (text: string): string =>
+    `2031-05-06 07:08:01.250 UTC [7] LOG:  statement: ${text}`;
+  const calls = events(
+    'statement: CALL elect {node}=Elect(node, _)',
+    'statement: CALL elect {node} dry=_',
+    'statement: {rest...}=_',
+  );
+  const collectors: Record<string, (line: string) => string> = {
+    'a file': (line) => line,
+    Docker: (line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr' }),
+    Compose: (line) => `db-1  | ${line}`,
+    syslog: (line) => `May  6 07:08:01 db postgres[7]: [3-1] ${line.replace('\t', '#011')}`,
+  };
+
+  test.each(Object.entries(collectors))('is one record of PostgreSQL in %s', async (_, collect) => {
+    for (const [sql, verdict] of [
+      ['CALL\n\t\n\t  elect b', 'violation'],
+      ['\n\tCALL elect b\n\t', 'violation'],
+      ['CALL elect b\n\tdry', 'ok'],
+      [`SELECT 1 /*\n\t${postgres('CALL elect b')}\n\t*/`, 'ok'],
+    ] as const) {
+      const log = ['CALL elect a', sql].flatMap((each) => postgres(each).split('\n')).map(collect);
+      expect((await check({ log }, ...calls)).verdict, sql).toBe(verdict);
+    }
+  });
+
+  test.each([
+    ['peer said', '    b has won'],
+    ['peer said', `\t${at(2, 'b has won')}`],
+    ['b has', '  won today'],
+    ['b has won', '  nothing'],
+  ])('is in doubt in another layout: %j, %j', async (first, second) => {
+    const log = [at(1, 'a has won'), at(2, first), second];
+    const longer = events(
+      '{node} has won nothing=_',
+      '{node} has won today=Elect(node, _)',
+      'won today=_',
+    );
+    expect(await check({ log }, ...longer)).toMatchObject(unknown('indented'));
+  });
+
+  test.each([
+    ['a stack trace', [at(2, 'b has won'), '\tat Vote.count(Vote.java:3)']],
+    ['a stack trace after pairs', [at(2, 'won node=b'), '\tat Vote.count(Vote.java:3)']],
+    ['an aligned level', [' WARN 2031-05-06 07:08:02 b has won']],
+  ])('is not confused with %s', async (_, lines) => {
+    expect((await check({ log: [at(1, 'a has won'), ...lines] })).verdict).toBe('violation');
+  });
+});
+
+test('a message that differs in the spaces around a sign is not skipped', async () => {
+  const log = [{ msg: 'set leader = a' }, { msg: 'set leader=b' }];
+  expect(await check({ log }, ...events('set leader = {node}=Elect(node, _)'))).toMatchObject(
+    unknown('log:2 resembles'),
+  );
+});
+
+test.each([
+  ['rejected', [at(2, 'quit'), at(1, 'won')]],
+  ['accepted', [at(2, 'won'), at(1, 'quit')]],
+  ['rejected for events with one time', [at(2, 'quit'), at(2, 'won'), at(1, 'started')]],
+])('a log with the newest line first is not %s', async (_, lines) => {
+  expect(await check({ 'a.log': lines })).toMatchObject(
+    unknown('newest line comes first in a.log'),
+  );
+});
+
+test.each(['a.log.1', 'a.log.bak'])('lines that are also in %s are no violation', async (older) => {
+  const lines = [at(1, 'won'), at(2, 'quit'), at(3, 'won'), at(4, 'quit'), at(5, 'quit')];
+  const parts = (from: number, to: number) =>
+    check({ [older]: lines.slice(0, 3), 'a.log': lines.slice(from, to) });
+  expect(await parts(2, 4)).toMatchObject(unknown(`copy of lines of ${older} up to line 1`));
+  expect(await parts(0, 4)).toMatchObject(unknown('up to line 3'));
+  expect((await parts(2, 5)).verdict).toBe('violation');
+});
+
+test('zero bytes before a log are refused with their likely cause', async () => {
+  own.lines('a.log', '\0'.repeat(40) + at(1, 'won'));
+  expect((await own.run('validate', 'Sample.tla', 'a.log', ...rules)).stderr).toContain(
+    'copytruncate',
+  );
+});
+
+test("a message of Redis's signal handler is read", async () => {
+  expect((await check({ 'a.log': ['7:signal-handler (1935817681) won'] })).verdict).toBe('ok');
+});

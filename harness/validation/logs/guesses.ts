@@ -2,12 +2,15 @@
  * Chooses the likeliest interpretation of logs, and lists the others that they allow. Each differs from it in one guess.
  * The search is repeated for each, and a verdict stands only if none changes it.
  */
+import { listOf } from '../trace/list.ts';
 import type { Rival } from '../trace/trace.ts';
 import { type Clocks, minute, utcPlus } from './clocks.ts';
 import { groupedBy, inSuccession, type NodeNames, rotatedLogs } from './file-names.ts';
 import type { Leads } from './leads.ts';
-import type { LogFile } from './log-file.ts';
+import type { LogFile, StoredEvent } from './log-file.ts';
 import type { LogMapping } from './log-mapping.ts';
+import { overlapsOf } from './overlaps.ts';
+import { runsBackwards } from './timestamps.ts';
 import type { Interpretation } from './writers.ts';
 
 export interface Evidence {
@@ -17,8 +20,8 @@ export interface Evidence {
   readonly clocks: Clocks;
   readonly leads: Leads;
   readonly names: NodeNames;
-  /** The first line with a second reading of its values or its time, as `Rival.reading` words it. */
-  readonly ambiguous: { values?: string; time?: string };
+  /** The first line with a second reading of its values, its time or its extent, as `Rival.reading` words it. */
+  readonly ambiguous: { values?: string; time?: string; indented?: string };
 }
 
 interface Guess extends Omit<Rival, 'trace'> {
@@ -63,6 +66,8 @@ function declaresWriters({ node, skew = 0 }: LogMapping, logs: Interpretation['l
 export function guessesOf(evidence: Evidence, chosen: Interpretation): readonly Guess[] {
   return [
     ...aboutLines(evidence),
+    ...aboutOverlaps(evidence, chosen),
+    ...aboutDirection(evidence),
     ...aboutWriters(evidence, chosen),
     ...aboutConcatenation(evidence, chosen),
     ...aboutParts(evidence, chosen),
@@ -82,6 +87,12 @@ function* aboutLines({ leads, ambiguous }: Evidence): Generator<Guess> {
       change: {
         reread: (event) => (dropped.some(({ index }) => index === event.lead) ? undefined : event),
       },
+    };
+  if (ambiguous.indented !== undefined)
+    yield {
+      reading: ambiguous.indented,
+      hint: 'put each message on one line, without indentation',
+      change: { indented: 'joined' },
     };
   if (ambiguous.values !== undefined)
     yield {
@@ -151,9 +162,65 @@ function* aboutConcatenation({ files }: Evidence, { writerOf }: Interpretation):
     };
 }
 
-/** Files of one node whose names show no rotation may be successive parts, or streams such as stdout and stderr. */
-function* aboutParts({ names }: Evidence, { logs }: Interpretation): Generator<Guess> {
-  const groups = groupedBy(logs, (parts) => {
+/** Log viewers export the newest line first. A file whose events have one time may be such an export too. */
+function* aboutDirection({ files, mapping }: Evidence): Generator<Guess> {
+  const reversible = files.filter(
+    ({ forwardSteps, backwardSteps, first }) =>
+      first !== undefined && (forwardSteps === 0 || backwardSteps > forwardSteps),
+  );
+  const descending = reversible.filter(
+    ({ backwardSteps, edges: [top, bottom] }) =>
+      backwardSteps > 0 || (top && bottom && runsBackwards(top, bottom)),
+  );
+  if (descending.length === 0 || mapping.fileOrder === true) return;
+  // One step back beside logs that run forwards is a clock that was set, unless the specification refuses that order.
+  const isClockStep =
+    reversible.length < files.length &&
+    descending.length === 1 &&
+    descending[0]?.backwardSteps === 1;
+  for (const reversed of reversible.length > descending.length
+    ? [descending, reversible]
+    : [descending])
+    yield {
+      reading: `the newest line comes first in ${namesOf(reversed)}`,
+      hint: 'put the oldest line first, as tac does, or confirm the order with "fileOrder": true in the mapping',
+      ...(isClockStep && { against: 'violation' }),
+      change: {
+        eventsOf(file) {
+          const events = file.events();
+          return reversed.includes(file)
+            ? listOf(file.length, (i) => events.at(file.length - 1 - i) as StoredEvent)
+            : events;
+        },
+      },
+    };
+}
+
+/** Equal events with equal times in two files of one node may have happened once or twice. */
+function* aboutOverlaps({ names }: Evidence, { logs }: Interpretation): Generator<Guess> {
+  const overlaps = logsByNode(logs, names).flatMap((group) => overlapsOf(group.flat()));
+  for (const { copy, original, length } of overlaps.slice(0, 1))
+    yield {
+      reading: `${copy.name} is a copy of lines of ${original.name} up to line ${copy.events().at(length - 1)?.line}`,
+      hint: 'remove the lines that overlap, or join the files if the events happened twice',
+      change: {
+        eventsOf(file) {
+          const events = file.events();
+          const copied = Math.max(
+            ...overlaps.map((each) => (each.copy === file ? each.length : 0)),
+          );
+          return listOf(file.length - copied, (i) => events.at(copied + i) as StoredEvent);
+        },
+      },
+    };
+}
+
+/** A log with several nodes is a group of its own. */
+function logsByNode(
+  logs: Interpretation['logs'],
+  names: NodeNames,
+): readonly Interpretation['logs'][] {
+  return groupedBy(logs, (parts) => {
     const nodes = parts.flatMap((file) =>
       [...file.nodes].flatMap(
         (node) => node ?? [...(names.get(file)?.values() ?? [])].map(({ name }) => name),
@@ -161,7 +228,11 @@ function* aboutParts({ names }: Evidence, { logs }: Interpretation): Generator<G
     );
     return new Set(nodes).size === 1 ? nodes[0] : parts;
   });
-  const joined = groups.flatMap((group) => {
+}
+
+/** Files of one node whose names show no rotation may be successive parts, or streams such as stdout and stderr. */
+function* aboutParts({ names }: Evidence, { logs }: Interpretation): Generator<Guess> {
+  const joined = logsByNode(logs, names).flatMap((group) => {
     const parts = group.length > 1 ? inSuccession(group.flat()) : undefined;
     return parts === undefined ? group : [parts];
   });

@@ -1,4 +1,6 @@
 /** The events of one file in its own order, and the evidence on who wrote them. */
+import type { List } from '../trace/list.ts';
+import type { Indented } from './continuations.ts';
 import type { Timestamp } from './dates.ts';
 import type { Fields } from './log-records.ts';
 import { type Scratch, Spool } from './spool.ts';
@@ -20,6 +22,8 @@ export interface StoredEvent {
   /** Of plain text: the line, and the index of the words before its message (leads.ts). */
   readonly text: string | undefined;
   readonly lead: number | undefined;
+  /** The reading of indented lines that has this event, unless both do. */
+  readonly only: Indented | undefined;
   /** The second reading, if the line has one. */
   readonly otherValues: Fields | undefined;
   readonly otherTime: string | undefined;
@@ -39,6 +43,7 @@ export class LogFile {
   first: Timestamp | undefined;
   last: Timestamp | undefined;
   backwardSteps = 0;
+  forwardSteps = 0;
   /** Whether each node's lines are in one piece, as `cat` leaves them. */
   isGrouped = true;
   /** Whether the lines of one host, or those without a host, name several nodes. */
@@ -79,11 +84,12 @@ export class LogFile {
     if (finest !== undefined && time.resolution <= finest) this.#finest.set(form, time.resolution);
     if (runsBackwards(last, time)) this.backwardSteps++;
     else if (time.nanos < last.nanos) this.#finest.set(form, undefined);
+    if (runsBackwards(time, last)) this.forwardSteps++;
     this.first ??= time;
     this.last = time;
   }
 
-  events(): Iterable<StoredEvent> {
+  events(): List<StoredEvent> {
     return this.#events.list((rows) => rows);
   }
 

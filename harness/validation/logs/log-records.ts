@@ -13,6 +13,8 @@ export type Fields = Readonly<Record<string, unknown>>;
 export interface LogRecord {
   readonly line: number;
   readonly text: string;
+  /** The text with the white space around its line, if there is any. */
+  readonly untrimmed?: string;
   /** The text before the fields. */
   readonly head: string;
   readonly fields: Fields;
@@ -36,7 +38,14 @@ interface Envelope {
 const opening = /\{\s*"/g;
 /** Each attempt parses the rest of the line, so their number is limited. */
 const attemptsMax = 8;
-const colour = new RegExp(`${'\x1b'}\\[[\\d;]*m`, 'g');
+/** ECMA-48: control sequences, operating system commands such as hyperlinks, and short escape sequences. */
+const escapeSequence = new RegExp(
+  String.raw`ESC(?:\[[0-?]*[ -/]*[@-~]|\][^\x07ESC]*(?:\x07|ESC\\)|[(-+][0-~]|[78=>McDE])`.replaceAll(
+    'ESC',
+    '\x1b',
+  ),
+  'g',
+);
 /** Docker splits a line after 16 KiB, less the bytes of an incomplete character. */
 const dockerPartBytes = 16_381;
 
@@ -71,8 +80,8 @@ export function* recordsOf(pieces: Iterable<string>, file: string): Generator<Lo
   for (const rest of partial.values()) yield* opened(rest, rest.line);
 }
 
-export function withoutColours(text: string): string {
-  return text.includes('\x1b') ? text.replace(colour, '') : text;
+export function withoutEscapes(text: string): string {
+  return text.includes('\x1b') ? text.replace(escapeSequence, '') : text;
 }
 
 function criEnvelope(text: string): Envelope | undefined {
@@ -95,9 +104,16 @@ function jsonEnvelope(outer: Fields): Envelope | undefined {
   return { outer, content: log, isPartial };
 }
 
-/** A line has several records if a process was restarted in mid-line, or if a line break is missing. */
 function recordsIn(raw: string, line: number, file: string): readonly LogRecord[] {
-  const text = withoutColours(raw).trim();
+  const plain = withoutEscapes(raw);
+  const text = plain.trim();
+  const records = recordsInTrimmed(text, line, file);
+  if (text === plain) return records;
+  return records.map((each) => ({ ...each, untrimmed: plain.replace(text, () => each.text) }));
+}
+
+/** A line has several records if a process was restarted in mid-line, or if a line break is missing. */
+function recordsInTrimmed(text: string, line: number, file: string): readonly LogRecord[] {
   if (text === '') return [];
   const found = objectIn(text, `${file}:${line}`);
   if (found === undefined) return [textRecord(text, line)];

@@ -4,7 +4,7 @@
  */
 import { unescaped } from './key-values.ts';
 import { isTraceLine, type LogMapping, lineFields, type Rule } from './log-mapping.ts';
-import { type Fields, fieldOf, type LogRecord, textOf, withoutColours } from './log-records.ts';
+import { type Fields, fieldOf, type LogRecord, textOf, withoutEscapes } from './log-records.ts';
 import { earliestMatchOf, isMentioned, matchOf, type Pattern, patternOf } from './pattern.ts';
 import { delimiter, isProse, leadOf } from './prefix.ts';
 
@@ -29,12 +29,15 @@ export interface EventMeaning {
 
 export type Meaning =
   | EventMeaning
-  | { readonly kind: 'other'; readonly label: string }
+  | { readonly kind: 'other'; readonly label: string; readonly hasRule?: true }
   | { readonly kind: 'unread'; readonly why: string };
 
 interface Entry {
   readonly key: string;
   readonly pattern: Pattern;
+  /** The pattern for text that is `singleSpaced`, and for text that is `compact`. */
+  readonly spaced: Pattern;
+  readonly compacted: Pattern;
   readonly rules: readonly Rule[];
 }
 
@@ -58,13 +61,17 @@ export class Messages {
   readonly #events: readonly Entry[];
 
   constructor({ message, events }: LogMapping) {
-    const entries = [...events].map(([key, rules]) => ({
-      key,
-      pattern: patternOf(cleaned(key)),
-      rules,
-    }));
+    const entries = [...events].map(([key, rules]) => {
+      const pattern = patternOf(cleaned(key));
+      const spaced = patternOf(singleSpaced(cleaned(key)).trim());
+      const compacted = { ...spaced, literals: spaced.literals.map(compact) };
+      return { key, pattern, spaced, compacted, rules };
+    });
     this.#names = message === undefined ? messageFields : [message];
-    this.#entries = new Map(entries.map((entry) => [cleaned(entry.key), entry]));
+    this.#entries = new Map([
+      ...entries.map((entry) => [singleSpaced(cleaned(entry.key)).trim(), entry] as const),
+      ...entries.map((entry) => [cleaned(entry.key), entry] as const),
+    ]);
     this.#patterns = entries.filter(({ pattern }) => pattern.names.length > 0);
     this.#events = entries.filter(({ rules }) => rules.length > 0);
   }
@@ -95,6 +102,12 @@ export class Messages {
     const message = isZap ? head.trimEnd().split('\t').at(-1) : own?.message;
     const why = this.#doubtAbout(record, message) ?? this.#inOtherField(record, own);
     return why === undefined ? other(message ?? inHead.at(-1)?.message) : { kind: 'unread', why };
+  }
+
+  /** Undefined unless a rule matches the record. */
+  ruledMeaningOf(record: LogRecord): Meaning | undefined {
+    const meaning = this.meaningOf(record);
+    return meaning.kind === 'event' || 'hasRule' in meaning ? meaning : undefined;
   }
 
   #messageOf({ fields, outer, head }: LogRecord, names: readonly string[]): Candidate | undefined {
@@ -133,14 +146,33 @@ export class Messages {
     candidates: readonly Candidate[],
     patterns: readonly Entry[],
   ): Meaning | undefined {
-    for (const candidate of candidates) {
-      const entry = this.#entries.get(candidate.message);
+    // The tabs of zap separate columns.
+    const isZap = zapConsole.test(record.head);
+    const forms = candidates.map((candidate) => {
+      const { message } = candidate;
+      return {
+        candidate,
+        message: isZap && message.includes('\t') ? message : singleSpaced(message),
+      };
+    });
+    for (const { candidate, message } of forms) {
+      const entry = this.#entries.get(candidate.message) ?? this.#entries.get(message);
       if (entry !== undefined) return applied(entry, record, candidate, undefined);
     }
+    forms.reverse();
     for (const entry of patterns) {
-      for (const candidate of candidates.toReversed()) {
-        const values = matchOf(entry.pattern, candidate.message);
-        if (values !== undefined) return applied(entry, record, candidate, values);
+      for (const { candidate, message } of forms) {
+        // The text as it was logged comes first, so that values keep their white space.
+        const exact = matchOf(entry.pattern, candidate.message);
+        if (exact !== undefined) return applied(entry, record, candidate, exact);
+        const values = matchOf(entry.spaced, message);
+        if (values !== undefined)
+          return applied(
+            { ...entry, pattern: entry.spaced },
+            record,
+            { ...candidate, message },
+            values,
+          );
       }
     }
     return undefined;
@@ -150,8 +182,10 @@ export class Messages {
   #doubtAbout({ text, json, fields }: LogRecord, message: string | undefined): string | undefined {
     if (this.#entries.size === 0)
       return json === undefined && /\bactions?["']?\s*[:=]/.test(text) ? 'is not JSON' : undefined;
-    const near = this.#events.find(({ key, pattern }) => {
-      if (message === undefined) return isMentioned(pattern, text);
+    const short = compact(message ?? text);
+    const near = this.#events.find(({ key, pattern, compacted }) => {
+      if (message === undefined) return isMentioned(pattern, text) || isMentioned(compacted, short);
+      if (matchOf(compacted, short, true) !== undefined) return true;
       if (pattern.names.length > 0 && matchOf(pattern, message, true) !== undefined) return true;
       if (Math.abs(message.length - key.length) <= 2 && letters(message) === letters(key))
         return true;
@@ -168,7 +202,13 @@ export class Messages {
   /** A damaged record is harmless only if enough of its message is left to rule out every event. */
   #mayBeEvent({ text, head }: LogRecord): boolean {
     if (this.#entries.size === 0) return true;
-    if (this.#events.some(({ pattern }) => isMentioned(pattern, text))) return true;
+    const short = compact(unescaped(text));
+    if (
+      this.#events.some(
+        ({ pattern, compacted }) => isMentioned(pattern, text) || isMentioned(compacted, short),
+      )
+    )
+      return true;
     if (zapConsole.test(head)) return false;
     const pairs = text.matchAll(
       /(?<![\w@])([\w@]+)"?\s*[:=]\s*"([^"\\]*(?:\\.[^"\\]*)*)(?:("(?![^\s,}])|$)|)/g,
@@ -186,9 +226,18 @@ export class Messages {
   }
 }
 
-/** Removes what a terminal or a web page adds to a message: colours and no-break spaces. */
+/** Removes what a terminal or a web page adds to a message: escape sequences and no-break spaces. */
 function cleaned(text: string): string {
-  return withoutColours(text.includes('\xa0') ? text.replace(/ ?\xa0 ?/g, ' ') : text);
+  return withoutEscapes(text.includes('\xa0') ? text.replace(/ ?\xa0 ?/g, ' ') : text);
+}
+
+function singleSpaced(text: string): string {
+  return text.replace(/\s{2,}|[^\S ]/g, ' ');
+}
+
+/** Equal for `id = 1` and `id=1`. */
+function compact(text: string): string {
+  return singleSpaced(text).replace(/ (?=[=,;:()<>])|(?<=[=,;:()<>]) /g, '');
 }
 
 /** Equal for messages that differ only in case, spacing or a final full stop. */
@@ -196,16 +245,18 @@ function letters(message: string): string {
   return message.toLowerCase().replace(/\s|\.$/g, '');
 }
 
-function other(message: string | undefined): Meaning {
+function other(message: string | undefined): Meaning & { readonly kind: 'other' } {
   const label = message === undefined ? 'no message' : JSON.stringify(message.slice(0, 60));
   return { kind: 'other', label };
 }
 
-/** The ends of a text, longest first. klog puts the message in quotes. */
+/** The ends of a text, longest first. A prefix ends in the first line. klog puts the message in quotes. */
 function candidatesIn(text: string): readonly Candidate[] {
   if (text === '') return [];
   const starts = [0];
-  for (const { index, 0: found } of text.matchAll(delimiter))
+  for (const { index, 0: found } of text
+    .slice(0, text.indexOf('\n') + 1 || undefined)
+    .matchAll(delimiter))
     if (starts.push(index + found.length) > delimitersMax) break;
   return starts.flatMap((start) => {
     const message = text
@@ -250,7 +301,7 @@ function applied(
       kind: 'unread',
       why: `differs from a "where" of ${JSON.stringify(key)} only in case or punctuation`,
     };
-  if (rule === undefined) return other(message);
+  if (rule === undefined) return { ...other(message), hasRule: true };
   const lead = field !== undefined || beginsOpen(pattern) ? undefined : leadOf(prefix);
   const subject = pattern.literals[0] === '' ? values?.[pattern.names[0] ?? ''] : undefined;
   return {

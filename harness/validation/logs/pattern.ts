@@ -78,7 +78,7 @@ function extended(
         end: at + literal.length,
         values: [...before.values, text.slice(before.end, at)],
       });
-    if (text[at] === ' ' || text[at] === '\t') space = at;
+    if (text[at] === ' ' || text[at] === '\t' || text[at] === '\n' || text[at] === '\r') space = at;
   }
   return longer;
 }

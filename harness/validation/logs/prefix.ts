@@ -5,7 +5,7 @@ import type { LogRecord } from './log-records.ts';
 const levels = 'TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|FATAL|CRITICAL|DBG|INF|WRN|ERR';
 /** In plain text, a message begins after a separator, a time, a source position or a level. Redis's levels are signs. */
 export const delimiter: RegExp = new RegExp(
-  String.raw`\t|\s{2,}|(?<!["']):\s|[\]|>]\s|(?<=\s)--?\s|(?<=\.\d{3} )[*#.]\s|:\d[\d.,]*(?:Z| ?[+-]\d\d(?::?\d\d)?)?\s|(?<=\d )(?:${zoneNames}|[AP]M|(?:UTC|GMT)[+-]\d+)\s|\b(?:${levels})(?::[\w.]+:|\s)`,
+  String.raw`\t|\s{2,}|(?<!["']):\s|[\]|>]\s|(?<=\s)--?\s|(?<=\.\d{3} )[*#.]\s|:signal-handler \(\d+\)\s|:\d[\d.,]*(?:Z| ?[+-]\d\d(?::?\d\d)?)?\s|(?<=\d )(?:${zoneNames}|[AP]M|(?:UTC|GMT)[+-]\d+)\s|\b(?:${levels})(?::[\w.]+:|\s)`,
   'gi',
 );
 const anyLevel = new RegExp(String.raw`\b(?:${levels}|LOG)\b`, 'i');

@@ -7,6 +7,7 @@ import type { Spec } from '../../tla/spec.ts';
 import { checkedHeader, TraceError, type TraceHeader } from '../trace/header.ts';
 import { LineErrors, readEvent, type Trace, type TraceEvent } from '../trace/trace.ts';
 import { Clocks } from './clocks.ts';
+import { type Indented, meaningsOf } from './continuations.ts';
 import { dateIn } from './dates.ts';
 import { type NodeNames, nodeNames } from './file-names.ts';
 import { type Evidence, guessesOf, likeliestInterpretation } from './guesses.ts';
@@ -94,7 +95,7 @@ class LogReader {
     let cutOff: Unread | undefined;
     let [hasFields, hasBrace] = [false, false];
     const edges: string[] = [];
-    for (const record of records) {
+    for (const { record, meaning: own, only } of meaningsOf(records, this.#messages)) {
       edges[Math.min(edges.length, 1)] = record.head;
       if (cutOff !== undefined) this.#skipped.unread(cutOff);
       cutOff = undefined;
@@ -108,11 +109,11 @@ class LogReader {
       const meaning: Meaning =
         followsEvent && repetition.test(record.text)
           ? { kind: 'unread', why: 'stands for repeated lines' }
-          : this.#messages.meaningOf(record);
+          : own;
       followsEvent = meaning.kind === 'event';
       if (meaning.kind === 'other') this.#skipped.other(meaning.label);
       else if (meaning.kind === 'event')
-        this.#errors.attempt(`${file}:${line}`, () => this.#addEvent(record, meaning, log));
+        this.#errors.attempt(`${file}:${line}`, () => this.#addEvent(record, meaning, log, only));
       else {
         const unread = { file, line, why: meaning.why, notBefore: log.last?.nanos };
         if (damage === 'cut off') cutOff = unread;
@@ -136,7 +137,7 @@ class LogReader {
   }
 
   /** Throws TypeError. */
-  #addEvent(record: LogRecord, meaning: EventMeaning, log: LogFile): void {
+  #addEvent(record: LogRecord, meaning: EventMeaning, log: LogFile, only?: Indented): void {
     const { key, field, lead } = meaning;
     const { line } = record;
     const at = `${log.name}:${line}`;
@@ -151,6 +152,8 @@ class LogReader {
       this.#ambiguous.values ??= `${differing} at ${at} is ${textOf(other?.[differing])} and not ${textOf(values[differing])}`;
     const [first, second] = timesOf(record, meaning, this.#mapping.time);
     if (second !== undefined) this.#ambiguous.time ??= `the time of ${at} is in ${second.source}`;
+    if (only !== undefined)
+      this.#ambiguous.indented ??= `the indented lines near ${at} continue the message before them`;
     this.#used.add(key);
     this.#sources.add(
       'event',
@@ -170,11 +173,12 @@ class LogReader {
       node,
       subject: meaning.subject,
       host,
-      text: field === undefined ? record.text.slice(0, shownMax) : undefined,
+      text: field === undefined ? record.text.slice(0, shownMax).replaceAll('\n', ' ') : undefined,
       lead:
         lead === undefined
           ? undefined
           : this.#leads.add(`${first && formOf(first.time)} ${key}`, lead, at),
+      only,
       otherValues: differing === undefined ? undefined : other,
       otherTime: second?.time.text,
     };

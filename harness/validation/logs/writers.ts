@@ -1,6 +1,7 @@
 /** Divides the events of the files among their writers, under one interpretation. The order of a writer always holds. */
 import { TraceError } from '../trace/header.ts';
 import { Clocks, minute } from './clocks.ts';
+import type { Indented } from './continuations.ts';
 import type { Timestamp } from './dates.ts';
 import type { LogFile, StoredEvent } from './log-file.ts';
 import { WriterLog } from './merge.ts';
@@ -13,6 +14,10 @@ export interface Interpretation {
   readonly logs: readonly (readonly LogFile[])[];
   /** Who wrote a file's lines: one process, each host, each node, or another process wherever time runs backwards. */
   writerOf(file: LogFile): 'file' | 'host' | 'node' | 'run';
+  /** The default is `apart`. */
+  readonly indented?: Indented;
+  /** The events of a file, oldest first. The default is all of them, in the order of the file. */
+  eventsOf?(file: LogFile): Iterable<StoredEvent>;
   /** Replaces an event by its other reading, or drops it. */
   reread?(event: StoredEvent): StoredEvent | undefined;
   /** The offset from UTC of a file's times that have none, in minutes. */
@@ -64,7 +69,8 @@ function* timedEvents(
 ): Generator<Omit<Pending, 'writer'>> {
   const shift = BigInt(how.offsetOf?.(file) ?? 0) * minute;
   let time: Timestamp | undefined;
-  for (const stored of file.events()) {
+  for (const stored of how.eventsOf?.(file) ?? file.events()) {
+    if (stored.only !== undefined && stored.only !== (how.indented ?? 'apart')) continue;
     const event = how.reread === undefined ? stored : how.reread(stored);
     if (event === undefined) continue;
     time = clocks.add(parseTime(event.time), `${file.name}:${event.line}`, time);

@@ -167,6 +167,8 @@ export interface Program<
    * further records appended. This bounds the size of the disk. Without it, every record is kept forever.
    */
   compacted?(self: NodeId, records: readonly Durable[]): readonly Durable[];
+  /** Whether the program finds and repairs damage to synced files itself. Otherwise the runtime refuses to start it on such files. */
+  readonly repairsFiles?: boolean;
   /** An external input: an operator's command, a local refusal, or a failure detector's report. */
   input?(state: State, input: Input, now?: Time): Step<State, E> | undefined;
 }
@@ -207,6 +209,8 @@ export interface Protocol<P extends AnyProgram = AnyProgram> {
   readonly readsClock?: boolean;
   /** False if no record or message holds a time that was read. The length of a tick may then change at a restart. */
   readonly storesTimes?: boolean;
+  /** Whether it stays correct if one node restarts from an old backup. Otherwise the runtime refuses such a node. */
+  readonly toleratesOldBackups?: boolean;
   /**
    * Why the client `node` must not be given this operation, or undefined if it is valid. The message names the cause and
    * any limit. The runtime asks before `Program.call`, so a refused operation has no effect. It takes any value and never

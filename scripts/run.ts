@@ -41,8 +41,9 @@ import {
   neverCrashes,
   protocolToRun,
   statusLine,
+  toleratesOldBackups,
 } from './cluster/run-scope.ts';
-import { lostNodes, refuseOtherOptions, storedNodes } from './cluster/stored-nodes.ts';
+import { lostNodes, refuseOlderCopies, refuseOtherOptions, storedNodes } from './cluster/stored-nodes.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, plain, print } from './command/output.ts';
@@ -89,6 +90,7 @@ async function runCluster(
   const stored = storedNodes(folder, use.here ?? use.nodes);
   refuseOtherOptions(folder, stored, { protocol, tickMillis });
   const lost = lostNodes(model, stored, places === undefined);
+  if (!toleratesOldBackups(model, places === undefined)) refuseOlderCopies(folder, protocol.nodes);
   for (const [node, why] of lost) log(node, `stopped: ${why}; it stays down`);
   // The listener's clients come and go, and servers may be added. `takeFolder` has compared the nodes with the folder's list.
   const mayDiffer = model.run?.listen !== undefined || (protocol.options?.growing ?? []).length > 0;
@@ -118,6 +120,7 @@ async function runCluster(
     places,
     listening,
     changesNodes,
+    haltsOnBadMessage: false,
     lost: [...lost.keys()],
     ...listeners,
     ...channel,

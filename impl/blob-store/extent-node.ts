@@ -273,4 +273,5 @@ export const extentNodeProgram: Program<
       ? finishWrite(node, Number(tag))
       : { state: node, effects: [{ kind: 'halt', reason: `a sync failed: ${outcome}` }] },
   compacted: (_, records) => compacted(records),
+  repairsFiles: true,
 };

@@ -26,7 +26,8 @@ export function crdts(
       crdtsShapes(schema),
     ),
   );
-  return withOptions(checked, { ...options, schema, replicas }, [
+  const restorable = { ...checked, toleratesOldBackups: true };
+  return withOptions(restorable, { ...options, schema, replicas }, [
     'periodTicks',
     'bufferMax',
     'unansweredMax',

@@ -3,6 +3,7 @@
  * disks and short writes.
  */
 import * as fs from 'node:fs';
+import { dirname } from 'node:path';
 
 export type FileCalls = Pick<
   typeof fs,
@@ -43,6 +44,11 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
+/** The message, after the kind of the error. */
+export function wordsOf(error: unknown): string {
+  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+}
+
 /** Writes all bytes at this offset. Throws the system's error, after which a part may have been written. */
 export function writeAll(calls: FileCalls, file: number, bytes: Buffer, offset: number): void {
   for (let done = 0; done < bytes.length; ) {
@@ -56,10 +62,16 @@ export function writeAll(calls: FileCalls, file: number, bytes: Buffer, offset: 
 
 /** The whole file as it is now. */
 export function readAll(calls: FileCalls, file: number): Buffer {
-  const bytes = Buffer.alloc(calls.fstatSync(file).size);
+  return readInto(calls, file, Buffer.alloc(calls.fstatSync(file).size), 0);
+}
+
+/** Fills the buffer from this offset on, and returns as much of it as the file has. */
+export function readInto(calls: FileCalls, file: number, bytes: Buffer, offset: number): Buffer {
   let size = 0;
   while (size < bytes.length) {
-    const read = uninterrupted(() => calls.readSync(file, bytes, size, bytes.length - size, size));
+    const read = uninterrupted(() =>
+      calls.readSync(file, bytes, size, bytes.length - size, offset + size),
+    );
     if (read === 0) break;
     size += read;
   }
@@ -91,6 +103,13 @@ export function writeDurably(calls: FileCalls, path: string, bytes: Buffer): voi
   } finally {
     calls.closeSync(file);
   }
+}
+
+/** Replaces a file atomically and durably. */
+export function replaceDurably(calls: FileCalls, path: string, bytes: Buffer): void {
+  writeDurably(calls, `${path}.new`, bytes);
+  calls.renameSync(`${path}.new`, path);
+  syncFolder(calls, dirname(path));
 }
 
 /** Windows refuses to sync a folder, with EPERM. There the file system's own journal has to keep the names. */

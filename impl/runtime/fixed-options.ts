@@ -33,6 +33,14 @@ export function fixedOptionsOf(sources: OptionSources): FixedOptions {
   );
 }
 
+/**
+ * Other recorded names are dropped, because version 0.2.0 recorded every property that a protocol was given, even a secret. The
+ * clock's stay, since stored times outlast a start without a clock.
+ */
+export function optionsToRecord(recorded: FixedOptions = {}, ours: FixedOptions = {}): FixedOptions {
+  return { tickMillis: recorded.tickMillis, wallOriginMillis: recorded.wallOriginMillis, ...ours };
+}
+
 /** The order of an object's fields does not count. That of lists, maps and sets does. */
 function canonical(_: string, value: unknown): unknown {
   if (value instanceof Map || value instanceof Set) return [...value];

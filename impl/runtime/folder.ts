@@ -6,14 +6,18 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Bytes, FileName, StorageEffect, SyncOutcome } from '../protocol.ts';
+import type { Range } from './byte-ranges.ts';
 import {
   canSyncFolders,
   codeOf,
   type FileCalls,
   openOrMake,
   readAll,
+  readInto,
   writeAll,
 } from './file-calls.ts';
+
+export type Change = Exclude<StorageEffect, { readonly kind: 'sync' | 'halt' }>;
 
 /** A file stays open, because the system reports a writeback error only on descriptors that were open at the time. */
 interface OpenFile {
@@ -39,16 +43,24 @@ export class Folder {
     this.#names = opened(calls.openSync(path, 'r'));
   }
 
+  names(): readonly FileName[] {
+    return readdirSync(this.#path).map(fileNameOf).sort();
+  }
+
+  bytesAt(name: FileName, [from, to]: Range): Buffer {
+    return readInto(this.#calls, this.#fileOf(name).file, Buffer.allocUnsafe(to - from), from);
+  }
+
   /** The current content of every file. */
   read(): ReadonlyMap<FileName, Bytes> {
-    const names = readdirSync(this.#path).map(fileNameOf).sort();
+    const names = this.names();
     return new Map(
       names.map((name) => [name, readAll(this.#calls, this.#fileOf(name).file).toString('latin1')]),
     );
   }
 
   /** Throws the system's error for a failed directory operation or a missing file. */
-  change(effect: Exclude<StorageEffect, { readonly kind: 'sync' | 'halt' }>): void {
+  change(effect: Change): void {
     switch (effect.kind) {
       case 'write': {
         const { file, bytes, offset } = effect;

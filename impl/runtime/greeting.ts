@@ -1,28 +1,32 @@
 /**
  * The handshake between two nodes. Ports are reused, so the greeting names the cluster and both ends. The welcome says
  * when the node started listening: on the clock that the processes of one machine share, and as an age for other
- * machines. Both carry the sender's disk ID (identity.ts) and its fixed options. A node that knows its peer with another disk
- * sends a refusal instead. If the options differ, it sends the welcome, so that both ends can name them, and closes.
+ * machines. Both carry the sender's credentials, which admission.ts checks. If the options differ, a node sends the welcome, so
+ * that both ends can name them, and closes. For any other cause it sends a refusal instead.
  */
 import type { NodeId } from '../protocol.ts';
 import { fromBytes, toBytes } from './cbor.ts';
 import { type FixedOptions, isFixedOptions } from './fixed-options.ts';
 import { frameOf } from './frame.ts';
+import { isTimeline, type Timeline } from './timeline.ts';
 
-export interface Greeting {
-  readonly cluster: string;
-  readonly source: NodeId;
-  readonly dest: NodeId;
-  /** The disk ID of the source. Nodes of the first release send none. */
+export interface Credentials {
+  /** The disk ID (identity.ts). Nodes of the first release send none. */
   readonly disk?: string | undefined;
   /** Nodes of version 0.1 send none. */
   readonly options?: FixedOptions | undefined;
+  /** Nodes up to version 0.2.0 send none, and are sent no `progress`. Neither are those that tolerate an older copy. */
+  readonly timeline?: Timeline | undefined;
 }
 
-export function greet({ cluster, source, dest, disk, options }: Greeting): Buffer {
-  return frameOf(
-    toBytes({ type: 'Greeting', cluster, source, dest, disk, options: JSON.stringify(options) }),
-  );
+export interface Greeting extends Credentials {
+  readonly cluster: string;
+  readonly source: NodeId;
+  readonly dest: NodeId;
+}
+
+export function greet({ cluster, source, dest, ...credentials }: Greeting): Buffer {
+  return frameOf(toBytes({ type: 'Greeting', cluster, source, dest, ...fieldsOf(credentials) }));
 }
 
 /** Undefined unless this is a greeting from a node of this cluster to this node. Throws if it is malformed. */
@@ -32,49 +36,68 @@ export function greetingIn(
 ): Greeting | undefined {
   const said = fromBytes(bytes) as Partial<Record<keyof Greeting | 'type', unknown>> | null;
   if (said?.type !== 'Greeting' || said.cluster !== cluster || said.dest !== dest) return undefined;
-  const { source, disk, options } = said;
+  const { source } = said;
   if (typeof source !== 'string') return undefined;
-  return { cluster, source, dest, disk: diskIn(disk), options: optionsIn(options) };
+  return { cluster, source, dest, ...credentialsIn(said) };
 }
 
-/** Options travel as the JSON that the folder records. */
-function optionsIn(field: unknown): FixedOptions | undefined {
-  const options: unknown = typeof field === 'string' ? JSON.parse(field) : undefined;
-  return isFixedOptions(options) ? options : undefined;
+type Fields = Partial<Record<keyof Credentials, unknown>>;
+
+/** Options and the timeline travel as the JSON that the folder records. */
+function fieldsOf({ disk, options, timeline }: Credentials): Fields {
+  return { disk, options: JSON.stringify(options), timeline: JSON.stringify(timeline) };
 }
 
-function diskIn(field: unknown): string | undefined {
-  return typeof field === 'string' ? field : undefined;
+function credentialsIn(fields: Fields): Credentials {
+  const [options, timeline] = [fields.options, fields.timeline].map((field): unknown =>
+    typeof field === 'string' ? JSON.parse(field) : undefined,
+  );
+  return {
+    disk: typeof fields.disk === 'string' ? fields.disk : undefined,
+    options: isFixedOptions(options) ? options : undefined,
+    timeline: isTimeline(timeline) ? timeline : undefined,
+  };
 }
 
-/** The answer to a greeting from a known node with a new disk. */
-export function refusal(): Buffer {
-  return frameOf(toBytes({ type: 'Refusal' }));
+export type RefusalCause = 'unlisted' | 'options' | 'new disk' | 'older copy';
+
+/** Older versions stop at any `Refusal`, and dial again after an unknown type. */
+const refusalTypes: ReadonlyMap<RefusalCause, string> = new Map([
+  ['new disk', 'Refusal'],
+  ['older copy', 'OlderCopy'],
+  ['unlisted', 'Unlisted'],
+]);
+
+export function refusal(cause: Exclude<RefusalCause, 'options'>): Buffer {
+  return frameOf(toBytes({ type: refusalTypes.get(cause) }));
 }
 
-/** Throws WireError. */
-export function isRefusal(bytes: Uint8Array): boolean {
-  return (fromBytes(bytes) as { readonly type?: unknown } | null)?.type === 'Refusal';
+/** Undefined for any other message. Throws WireError. */
+export function refusalIn(bytes: Uint8Array): RefusalCause | undefined {
+  const said = fromBytes(bytes) as { readonly type?: unknown } | null;
+  return [...refusalTypes].find(([, type]) => type === said?.type)?.[0];
 }
 
-export interface Welcome {
+/** Announces the sender's number of durable writes. It is a bare number, which no message is. */
+export function progress(writes: number): Buffer {
+  return frameOf(toBytes(writes));
+}
+
+export interface Welcome extends Credentials {
   /** When the peer started listening. */
   readonly since: number;
   /** The peer's UDP port, if it has one. See datagram.ts. */
   readonly datagramPort?: number | undefined;
-  readonly disk?: string | undefined;
-  readonly options?: FixedOptions | undefined;
 }
 
-export function welcome({ since, datagramPort, disk, options }: Welcome): Buffer {
+export function welcome({ since, datagramPort, ...credentials }: Welcome): Buffer {
   return frameOf(
     toBytes({
       type: 'Welcome',
       since,
       age: now() - since,
       datagramPort,
-      disk,
-      options: JSON.stringify(options),
+      ...fieldsOf(credentials),
     }),
   );
 }
@@ -84,9 +107,7 @@ export function welcome({ since, datagramPort, disk, options }: Welcome): Buffer
  * greeting: its clock differs, and datagrams do not reach it. Throws if it is malformed.
  */
 export function welcomeIn(bytes: Uint8Array, greeted?: number): Welcome | undefined {
-  const said = fromBytes(bytes) as Partial<
-    Record<'type' | 'since' | 'age' | 'datagramPort' | 'disk' | 'options', unknown>
-  > | null;
+  const said = fromBytes(bytes) as Partial<Record<keyof Welcome | 'type' | 'age', unknown>> | null;
   if (said?.type !== 'Welcome') return undefined;
   const since = greeted === undefined ? said.since : greeted - Number(said.age);
   if (typeof since !== 'number' || !Number.isFinite(since)) return undefined;
@@ -95,8 +116,7 @@ export function welcomeIn(bytes: Uint8Array, greeted?: number): Welcome | undefi
   return {
     since,
     datagramPort: isPort && greeted === undefined ? port : undefined,
-    disk: diskIn(said.disk),
-    options: optionsIn(said.options),
+    ...credentialsIn(said),
   };
 }
 

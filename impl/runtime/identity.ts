@@ -1,14 +1,15 @@
 /**
  * The file `node.json` says whose folder this is: the format version, the protocol, the node, the other nodes and the fixed
  * options. It also gives the folder a random disk ID and remembers the IDs of the peers, so that a peer that comes back with an
- * empty disk is recognised.
+ * empty disk is recognised. Every start adds to its timeline.
  * A folder without the file is new, or was written before the file existed; the other files have the same format in both cases.
  */
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { NodeId } from '../protocol.ts';
-import { type FileCalls, readIfThere, syncFolder, writeDurably } from './file-calls.ts';
+import { type FileCalls, readIfThere, replaceDurably } from './file-calls.ts';
 import { type FixedOptions, isFixedOptions } from './fixed-options.ts';
+import { isTimeline, type Timeline } from './timeline.ts';
 
 /** The folder is locked, damaged, or belongs to another node, protocol, version or set of fixed options. It has not been changed. */
 export class DataFolderError extends Error {
@@ -28,13 +29,17 @@ export interface Identity extends Owner {
   readonly disk: string;
   /** The disk ID that each peer had when it was first seen. */
   readonly peerDisks: ReadonlyMap<NodeId, string>;
+  /** The last start has the number of writes with which it began. Versions up to 0.2.0 recorded none. */
+  readonly timeline: Timeline;
+  /** How many records compactions have removed, or were about to. They still count as writes. */
+  readonly compacted: number;
 }
 
 const format = 1;
 const fileName = 'node.json';
 
 export function newIdentity(owner: Owner): Identity {
-  return { ...owner, disk: randomUUID(), peerDisks: new Map() };
+  return { ...owner, disk: randomUUID(), peerDisks: new Map(), timeline: [], compacted: 0 };
 }
 
 /** Undefined if the folder has none. Throws DataFolderError for a damaged file or an unknown format. */
@@ -50,6 +55,8 @@ export function readIdentity(folder: string, calls: FileCalls): Identity | undef
     options = {},
     disk,
     peerDisks,
+    timeline = [],
+    compacted = 0,
   } = fieldsOf(bytes.toString());
   if (typeof found === 'number' && found !== format)
     throw new DataFolderError(
@@ -60,9 +67,12 @@ export function readIdentity(folder: string, calls: FileCalls): Identity | undef
     found === format &&
     Array.isArray(nodes) &&
     isFixedOptions(options) &&
+    isTimeline(timeline) &&
+    Number.isSafeInteger(compacted) &&
     [protocol, node, disk, ...nodes, ...peers.flat()].every((each) => typeof each === 'string');
   if (!isWellFormed) throw new DataFolderError(`${path} is damaged`);
-  return { protocol, node, nodes, options, disk, peerDisks: new Map(peers) } as Identity;
+  const owner = { protocol, node, nodes, options };
+  return { ...owner, disk, peerDisks: new Map(peers), timeline, compacted } as Identity;
 }
 
 function fieldsOf(text: string): Partial<Record<keyof Identity | 'format', unknown>> {
@@ -77,9 +87,7 @@ function fieldsOf(text: string): Partial<Record<keyof Identity | 'format', unkno
 export function writeIdentity(folder: string, calls: FileCalls, identity: Identity): void {
   const path = join(folder, fileName);
   const fields = { format, ...identity, peerDisks: Object.fromEntries(identity.peerDisks) };
-  writeDurably(calls, `${path}.new`, Buffer.from(`${JSON.stringify(fields, undefined, 2)}\n`));
-  calls.renameSync(`${path}.new`, path);
-  syncFolder(calls, folder);
+  replaceDurably(calls, path, Buffer.from(`${JSON.stringify(fields, undefined, 2)}\n`));
 }
 
 export function haveSameNodes(one: readonly NodeId[], other: readonly NodeId[]): boolean {

@@ -6,9 +6,19 @@
 import type { Socket } from 'node:net';
 import { type Address, dial, handshakeMillis, isWrongSecret, thisMachine } from './connection.ts';
 import type { Datagrams } from './datagram.ts';
-import type { FixedOptions } from './fixed-options.ts';
 import { FrameReader } from './frame.ts';
-import { type Greeting, greet, isRefusal, now, type Welcome, welcomeIn } from './greeting.ts';
+import {
+  type Credentials,
+  type Greeting,
+  greet,
+  now,
+  progress,
+  type RefusalCause,
+  refusalIn,
+  type Welcome,
+  welcomeIn,
+} from './greeting.ts';
+import { withWrites } from './timeline.ts';
 
 const waitingMax = 10_000;
 const waitingBytesMax = 1 << 26;
@@ -29,10 +39,11 @@ function isSame(one: Place | undefined, other: Place | undefined): boolean {
 }
 
 export interface LinkOptions {
-  /** Whether the other end may be sent to with this disk and these options. Default: yes. */
-  readonly admits?: (disk: string | undefined, options: FixedOptions | undefined) => boolean;
-  /** The other end knows this node with another disk. */
-  readonly onRefused?: () => void;
+  /** Whether the other end may be sent to. Default: yes. */
+  readonly admits?: (credentials: Credentials) => boolean;
+  readonly onRefused?: (cause: RefusalCause) => void;
+  /** This node's number of durable writes. The peer learns it before any message that may depend on them. */
+  readonly writes?: () => number;
   /** The other end has another secret. Called once, and again only after a connection has succeeded. */
   readonly onWrongSecret?: () => void;
   /** From dialling to the welcome. */
@@ -54,6 +65,8 @@ export class Link {
   /** Until the welcome, its time limit; after a failure, the pause before the next attempt. */
   #timer: NodeJS.Timeout | undefined;
   #hasReportedSecret = false;
+  /** The number of writes that was last sent on this connection. */
+  #announced: number | undefined;
 
   /** `secret`: see connection.ts. */
   constructor(
@@ -80,6 +93,7 @@ export class Link {
   /** With `datagrams`, the frame is sent by UDP if the peer accepts that. */
   send(frame: Buffer, datagrams?: Datagrams): void {
     const port = this.#welcome?.datagramPort;
+    if (datagrams !== undefined) this.announce();
     if (port !== undefined && datagrams?.send(port, frame)) return;
     const isFull =
       this.#waiting.length >= waitingMax || this.#waitingBytes + frame.length > waitingBytesMax;
@@ -87,6 +101,15 @@ export class Link {
     this.#waiting.push({ frame, since: now() });
     this.#waitingBytes += frame.length;
     this.#flow();
+  }
+
+  /** Sends the number of writes, if it has changed and the peer takes it now. */
+  announce(): void {
+    const writes = this.#options.writes?.();
+    if (writes === undefined || writes === this.#announced) return;
+    if (this.#welcome?.timeline === undefined || this.#socket?.writableNeedDrain !== false) return;
+    this.#announced = writes;
+    this.#socket.write(progress(writes));
   }
 
   close(): void {
@@ -108,12 +131,16 @@ export class Link {
     this.#welcome = undefined;
     const { timeoutMillis = 2 * handshakeMillis } = this.#options;
     this.#timer = setTimeout(() => socket.destroy(), timeoutMillis);
-    socket.write(greet(this.#greeting));
+    this.#announced = undefined;
+    const { timeline } = this.#greeting;
+    const current = timeline && withWrites(timeline, this.#options.writes?.() ?? 0);
+    socket.write(greet({ ...this.#greeting, timeline: current }));
     socket.on('drain', () => this.#flow());
     socket.on('data', (piece) => {
       try {
         for (const content of reader.read(piece)) {
-          if (isRefusal(content)) this.#options.onRefused?.();
+          const cause = refusalIn(content);
+          if (cause !== undefined) this.#options.onRefused?.(cause);
           this.#welcomed(welcomeIn(content, greeted));
         }
       } catch {
@@ -140,7 +167,7 @@ export class Link {
   }
 
   #welcomed(welcome: Welcome | undefined): void {
-    if (welcome === undefined || this.#options.admits?.(welcome.disk, welcome.options) === false)
+    if (welcome === undefined || this.#options.admits?.(welcome) === false)
       return void this.#socket?.destroy();
     clearTimeout(this.#timer);
     this.#hasReportedSecret = false;
@@ -157,6 +184,7 @@ export class Link {
   #flow(): void {
     const socket = this.#socket;
     if (this.#welcome === undefined || socket === undefined) return;
+    this.announce();
     let sent = 0;
     while (sent < this.#waiting.length && !socket.writableNeedDrain) {
       const { frame } = this.#waiting[sent] as Waiting;

@@ -7,9 +7,16 @@ import type { Envelope, NodeId } from '../protocol.ts';
 import { fromBytes, WireError } from './cbor.ts';
 import { type Address, handshakeMillis, serve, thisMachine } from './connection.ts';
 import { type Datagrams, openDatagrams } from './datagram.ts';
-import type { FixedOptions } from './fixed-options.ts';
 import { FrameReader } from './frame.ts';
-import { greetingIn, now, refusal, welcome } from './greeting.ts';
+import {
+  type Credentials,
+  type Greeting,
+  greetingIn,
+  now,
+  type RefusalCause,
+  refusal,
+  welcome,
+} from './greeting.ts';
 
 export interface ListenerOptions {
   readonly cluster: string;
@@ -23,13 +30,11 @@ export interface ListenerOptions {
   readonly secret?: string | undefined;
   /** Also accept datagrams. Ignored if there is a secret, because datagrams are not encrypted. */
   readonly hearsDatagrams?: boolean;
-  /** The disk ID of this node. */
-  readonly disk?: string;
-  readonly options?: FixedOptions;
-  /** Whether this peer may connect with these options. Default: yes. */
-  readonly agrees?: (peer: NodeId, options: FixedOptions | undefined) => boolean;
-  /** Whether this peer may connect with this disk. Default: yes. */
-  readonly admits?: (peer: NodeId, disk: string | undefined) => boolean;
+  readonly credentials?: Credentials;
+  /** Why this peer may not connect. Default: all may. */
+  readonly refusalOf?: (greeting: Greeting) => RefusalCause | undefined;
+  /** An admitted peer has announced its number of durable writes. */
+  readonly onProgress?: (greeting: Greeting, writes: number) => void;
   /** For the handshake, and again for the greeting. */
   readonly timeoutMillis?: number;
 }
@@ -47,15 +52,14 @@ export interface Listener {
 
 /** Rejects with the system's error if the port cannot be bound. */
 export async function listen(options: ListenerOptions): Promise<Listener> {
-  const { listen: address = { host: thisMachine, port: 0 }, secret, disk } = options;
+  const { listen: address = { host: thisMachine, port: 0 }, secret, credentials } = options;
   const { timeoutMillis = handshakeMillis } = options;
   const sockets = new Set<Socket>();
   /** Also those whose TLS handshake is not complete. */
   const connections = new Set<Socket>();
   const since = now();
   let datagrams: Datagrams | undefined;
-  const answer = (): Buffer =>
-    welcome({ since, datagramPort: datagrams?.port, disk, options: options.options });
+  const answer = (): Buffer => welcome({ since, datagramPort: datagrams?.port, ...credentials });
   let hasBegun = false;
   const server = serve({ host: address.host, secret, timeoutMillis }, (socket) => {
     sockets.add(socket);
@@ -97,33 +101,33 @@ function portOf(server: Server): number {
 }
 
 function hear(socket: Socket, options: ListenerOptions, answer: () => Buffer): void {
-  const { self, cluster, onMessage, agrees = () => true, admits = () => true } = options;
+  const { self, cluster, onMessage, refusalOf, onProgress } = options;
   const reader = new FrameReader();
-  let stage: 'greeting' | 'admitted' | 'refused' = 'greeting';
+  let isGreeted = false;
+  let admitted: Greeting | undefined;
   const timer = setTimeout(() => socket.destroy(), options.timeoutMillis ?? handshakeMillis);
   socket.on('close', () => clearTimeout(timer));
-  const greeted = (content: Buffer): typeof stage => {
+  const greeted = (content: Buffer): Greeting | undefined => {
+    isGreeted = true;
     const greeting = greetingIn(content, { cluster, dest: self });
     if (greeting === undefined) throw new WireError('not a node of this cluster');
-    // This comes before the disk is recorded, so a misconfigured new node can start again with an empty folder.
-    if (!agrees(greeting.source, greeting.options)) {
-      socket.end(answer());
-      return 'refused';
-    }
-    if (!admits(greeting.source, greeting.disk)) {
-      socket.end(refusal());
-      return 'refused';
-    }
+    const cause = refusalOf?.(greeting);
+    if (cause !== undefined)
+      return void socket.end(cause === 'options' ? answer() : refusal(cause));
     clearTimeout(timer);
     socket.write(answer());
-    return 'admitted';
+    return greeting;
   };
   /** Throws if the bytes are malformed. */
   const messagesIn = (piece: Buffer): readonly Envelope[] => {
     const contents = [...reader.read(piece)];
-    const first = stage === 'greeting' ? contents.shift() : undefined;
-    if (first !== undefined) stage = greeted(first);
-    return stage === 'admitted' ? contents.map((content) => messageTo(self, content)) : [];
+    const first = isGreeted ? undefined : contents.shift();
+    if (first !== undefined) admitted = greeted(first);
+    if (admitted === undefined) return [];
+    const values = contents.map((content) => fromBytes(content));
+    const writes = values.findLast(Number.isSafeInteger);
+    if (writes !== undefined) onProgress?.(admitted, writes as number);
+    return values.flatMap((value) => (Number.isSafeInteger(value) ? [] : messageTo(self, value)));
   };
   socket.on('data', (piece) => {
     let messages: readonly Envelope[] = [];
@@ -140,13 +144,13 @@ function hear(socket: Socket, options: ListenerOptions, answer: () => Buffer): v
 function hearOnce(frame: Buffer, { self, onMessage }: ListenerOptions): void {
   let messages: readonly Envelope[] = [];
   try {
-    messages = new FrameReader().read(frame).map((content) => messageTo(self, content));
+    messages = new FrameReader().read(frame).map((content) => messageTo(self, fromBytes(content)));
   } catch {}
   for (const message of messages) onMessage(message);
 }
 
-function messageTo(self: NodeId, content: Uint8Array): Envelope {
-  const message = fromBytes(content) as Partial<Envelope> | null;
+function messageTo(self: NodeId, value: unknown): Envelope {
+  const message = value as Partial<Envelope> | null;
   const { type, source, dest } = message ?? {};
   if (typeof type === 'string' && typeof source === 'string' && dest === self)
     return message as Envelope;

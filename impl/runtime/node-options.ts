@@ -40,8 +40,10 @@ export interface Configuration {
   readonly onHalt: (reason: string) => void;
   /** Something that an operator should know, such as a torn record or a wrong secret. Default: `process.emitWarning`. */
   readonly onWarning?: (text: string) => void;
-  /** Messages that did not fit into a queue, or were sent while their receiver was down. */
+  /** Messages that did not fit into a queue, could not be sent or handled, or were sent while their receiver was down. */
   readonly onLost?: (count: number) => void;
+  /** For tests: the node stops at a message that it cannot send or on which its program throws. Default: it drops it, and warns. */
+  readonly haltsOnBadMessage?: boolean;
   /** Disables compaction, so that all records can be read later. */
   readonly keepsRecords?: boolean;
   /** Writes a journal of the node's steps. See journal.ts. */

@@ -2,22 +2,22 @@
  * The driver that runs one node of any protocol on a real disk, network and clock. It passes inputs to the program one
  * at a time, and executes the effects of each step in order, as impl/protocol.ts guarantees. If a record cannot be
  * written or the program throws, the node stops as in a crash. Everything that it has sent by then rests on durable
- * records.
+ * records. A message that cannot be sent or handled is only lost, because its sender would repeat it after a restart.
  */
 import type { Effect, Envelope, NodeId, Outcome, Program, Step, Time } from '../protocol.ts';
 import { undeclaredTime } from '../protocol.ts';
-import { toBytes } from './cbor.ts';
 import { RealClock } from './clock.ts';
-import { systemCalls } from './file-calls.ts';
+import { systemCalls, wordsOf } from './file-calls.ts';
 import { type FixedOptions, fixedOptionsOf, optionChanges } from './fixed-options.ts';
-import { frameOf } from './frame.ts';
 import { now } from './greeting.ts';
 import { type Input, Journal } from './journal.ts';
-import { Link, type Place } from './link.ts';
+import type { Place } from './link.ts';
 import { type Listener, listen } from './listener.ts';
 import type { Configuration } from './node-options.ts';
+import { Peers } from './peers.ts';
 import type { Compaction } from './record-file.ts';
-import { openStorage, type Storage } from './storage.ts';
+import { dataLost, openStorage, type Storage } from './storage.ts';
+import { withWrites } from './timeline.ts';
 import { realTimers, type Timers } from './timers.ts';
 
 /** The configuration of one node of a real cluster, for `openNode`. */
@@ -30,12 +30,15 @@ export type Ports = ReadonlyMap<NodeId, Place>;
 type AnyProgram = Program<unknown, Envelope, unknown, unknown, unknown, Effect>;
 type Answer = Step<unknown> | undefined;
 
+/** What `openNode` needs of a node beyond its public methods. */
+const internals = new WeakMap<RealNode, { readonly peers: Peers; halt(reason: string): void }>();
+
 /**
  * Locks and reads a node's data folder, and starts listening. The node takes its first step with `start`. If this
  * fails, nothing is left open.
  *
  * @param options The protocol, the node's name and folder, and its network settings.
- * @throws DataFolderError if the folder is locked, damaged, belongs to another node, or was written with other fixed options.
+ * @throws DataFolderError if the folder is locked, damaged, known to be an older copy, belongs to another node, or was written with other fixed options.
  * @throws The system's error if a file cannot be opened or the port cannot be bound.
  */
 export async function openNode(options: NodeOptions): Promise<RealNode> {
@@ -44,6 +47,7 @@ export async function openNode(options: NodeOptions): Promise<RealNode> {
   const compared = Object.fromEntries(
     Object.entries(fixed).filter(([name]) => !options.changesOptions?.includes(name)),
   );
+  let node: RealNode | undefined;
   const storage = await openStorage({
     folder,
     calls,
@@ -51,9 +55,13 @@ export async function openNode(options: NodeOptions): Promise<RealNode> {
     optionChanges: (recorded) => optionChanges(recorded, compared, protocol.options?.growing),
     changesNodes: options.changesNodes ?? false,
     compaction: compactionOf(options),
+    repairsFiles: protocol.program(self).repairsFiles === true,
     onWarning: (text) => warn(options, text),
+    onFailure: (error) => node && internals.get(node)?.halt(`sync: ${wordsOf(error)}`),
   });
-  let node: RealNode | undefined;
+  // A welcome may arrive after later announcements of the same start, so it must not claim fewer writes than any of them.
+  const timeline = withWrites(storage.timeline, Number.MAX_SAFE_INTEGER);
+  const admission = () => node && internals.get(node)?.peers.admission;
   let listener: Listener | undefined;
   try {
     listener = await listen({
@@ -61,13 +69,16 @@ export async function openNode(options: NodeOptions): Promise<RealNode> {
       self,
       secret,
       listen: options.listen,
-      disk: storage.disk,
-      options: compared,
+      credentials: {
+        disk: storage.disk,
+        options: compared,
+        ...(protocol.toleratesOldBackups !== true && { timeline }),
+      },
       connectionsMax: 4 * protocol.nodes.length,
       hearsDatagrams: options.isDatagram !== undefined,
       onMessage: (message) => node?.receive(message),
-      agrees: (peer, theirs) => node?.agrees(peer, theirs) ?? false,
-      admits: (peer, disk) => node?.admits(peer, disk) ?? false,
+      refusalOf: (greeting) => admission()?.refusalOf(greeting.source, greeting),
+      onProgress: (greeting, writes) => admission()?.noteWrites(greeting, writes),
     });
     node = new RealNode(options, storage, listener, compared);
     return node;
@@ -83,8 +94,8 @@ function warn({ self, onWarning }: NodeOptions, text: string): void {
   else onWarning(text);
 }
 
-/** The reason of a halt begins with this if a peer knows the node with another disk. A restart does not help then. */
-export const diskRefused = 'this node has lost its data';
+/** The reason of a halt begins with this if a peer knows the node with another disk, or a later state of it. A restart does not help then. */
+export const diskRefused: typeof dataLost = dataLost;
 
 /** The reason of a halt begins with this if the program has a bug and threw. */
 export const programThrew = 'the program threw';
@@ -112,13 +123,8 @@ export class RealNode {
   readonly #listener: Listener;
   readonly #timers: Timers;
   readonly #clock: RealClock;
-  readonly #links: ReadonlyMap<NodeId, Link>;
-  readonly #delayed = new Set<NodeJS.Timeout>();
+  readonly #peers: Peers;
   readonly #journal: Journal | undefined;
-  readonly #refusedPeers = new Set<NodeId>();
-  readonly #fixed: FixedOptions;
-  /** The last difference of options that was reported for each peer. */
-  readonly #differences = new Map<NodeId, string | undefined>();
   #state: unknown;
   /** Why the node has stopped, once it has. */
   #stopped: string | undefined;
@@ -130,7 +136,6 @@ export class RealNode {
     this.port = listener.port;
     this.#journal = options.keepsJournal === true ? new Journal(options.folder) : undefined;
     this.#options = options;
-    this.#fixed = fixed;
     this.#program = protocol.program(source) as AnyProgram;
     this.#disk = disk;
     this.#listener = listener;
@@ -140,8 +145,17 @@ export class RealNode {
       const input = { type: 'timer', node: source, timer } as const;
       this.#take(input, (program, state, time) => program.timeout?.(state, timer, time));
     });
-    const others = protocol.nodes.filter((node) => node !== source);
-    this.#links = new Map(others.map((dest) => [dest, this.#linkTo(dest)]));
+    const halt = (reason: string): void => this.#halt(reason);
+    this.#peers = new Peers({
+      ...options,
+      fixed,
+      storage: disk,
+      datagrams: listener.datagrams,
+      onOwnMessage: (message) => this.receive(message),
+      onWarning: (text) => warn(options, text),
+      onHalt: halt,
+    });
+    internals.set(this, { peers: this.#peers, halt });
   }
 
   /** The program's state. Undefined before the node starts and after it stops. */
@@ -166,17 +180,12 @@ export class RealNode {
   /** Updates the addresses of the other nodes. */
   lead(ports: Ports): void {
     if (this.#stopped !== undefined) return;
-    for (const [node, link] of this.#links) link.leadTo(ports.get(node));
+    this.#peers.lead(ports);
   }
 
   /** Whether this peer has the same fixed options. Either side may be wrong, so both warn and neither stops. */
   agrees(peer: NodeId, theirs: FixedOptions = {}): boolean {
-    const changes = optionChanges(theirs, this.#fixed);
-    if (!this.#links.has(peer)) return changes === undefined;
-    if (changes !== undefined && changes !== this.#differences.get(peer))
-      warn(this.#options, `refuses ${peer}, which runs with ${changes}`);
-    this.#differences.set(peer, changes);
-    return changes === undefined;
+    return this.#peers.admission.hasSameOptions(peer, theirs);
   }
 
   /**
@@ -184,18 +193,9 @@ export class RealNode {
    * throws.
    */
   admits(peer: NodeId, disk: string | undefined): boolean {
-    const { mayLoseDisk } = this.#options;
-    if (disk === undefined || !this.#links.has(peer) || mayLoseDisk?.(peer) === true) return true;
-    try {
-      if (this.#disk.recognises(peer, disk)) return true;
-    } catch (error) {
-      this.#halt(`cannot record the disk of ${peer}: ${wordsOf(error)}`);
-      throw error;
-    }
-    if (!this.#refusedPeers.has(peer))
-      warn(this.#options, `refuses ${peer}, which has come back with another data folder`);
-    this.#refusedPeers.add(peer);
-    return false;
+    return (
+      this.#options.protocol.nodes.includes(peer) && this.#peers.admission.hasSameDisk(peer, disk)
+    );
   }
 
   receive(message: Envelope): void {
@@ -248,23 +248,10 @@ export class RealNode {
     this.#isUp = false;
     this.#state = undefined;
     this.#timers.close();
-    for (const timer of this.#delayed) clearTimeout(timer);
-    for (const link of this.#links.values()) link.close();
+    this.#peers.close();
     this.#listener.close();
     this.#journal?.close();
     this.#disk.close();
-  }
-
-  #linkTo(dest: NodeId): Link {
-    const { self: source, cluster, secret, folder, onLost = () => {} } = this.#options;
-    const greeting = { cluster, source, dest, disk: this.#disk.disk, options: this.#fixed };
-    return new Link(greeting, onLost, secret, {
-      admits: (disk, theirs) => this.agrees(dest, theirs) && this.admits(dest, disk),
-      onRefused: () =>
-        this.#halt(`${diskRefused}: ${dest} knows it with another data folder than ${folder}`),
-      onWrongSecret: () =>
-        warn(this.#options, `${dest} refuses the secret: the two nodes have different secrets`),
-    });
   }
 
   #halt(reason: string): void {
@@ -281,7 +268,9 @@ export class RealNode {
     try {
       step = ask(this.#program, this.#state, time ?? undeclaredTime);
     } catch (error) {
-      this.#halt(`${programThrew} ${wordsOf(error)}`);
+      const reason = `${programThrew} ${wordsOf(error)}`;
+      if (input.type !== 'deliver' || this.#options.haltsOnBadMessage === true) this.#halt(reason);
+      else this.#peers.drop(input.message, reason);
       return false;
     }
     // A refused call or input has not happened. An ignored message is still consumed.
@@ -291,7 +280,7 @@ export class RealNode {
     for (const effect of step?.effects ?? []) {
       try {
         let copies = 1;
-        if (effect.kind === 'send') copies = this.#send(effect.message);
+        if (effect.kind === 'send') copies = this.#peers.send(effect.message);
         else this.#carryOut(effect);
         if (this.#isUp) this.#journal?.done(copies);
       } catch (error) {
@@ -300,6 +289,7 @@ export class RealNode {
       if (!this.#isUp) return step !== undefined;
     }
     this.#journal?.end();
+    this.#peers.announceSoon();
     return step !== undefined;
   }
 
@@ -346,36 +336,4 @@ export class RealNode {
         return this.#disk.files.change(effect);
     }
   }
-
-  /** Returns the number of copies sent. */
-  #send(message: Envelope): number {
-    const { self, departures = () => [0], isDatagram = () => false } = this.#options;
-    const link = this.#links.get(message.dest);
-    if (link === undefined && message.dest !== self)
-      throw new Error(`there is no node ${message.dest}`);
-    const frame = frameOf(toBytes(message));
-    const datagrams = isDatagram(message) ? this.#listener.datagrams : undefined;
-    const leave = (): void => {
-      if (link === undefined) setImmediate(() => this.receive(message));
-      else link.send(frame, datagrams);
-    };
-    const times = departures(message);
-    for (const millis of times) {
-      if (millis === 0) leave();
-      else this.#leaveLater(leave, millis);
-    }
-    return times.length;
-  }
-
-  #leaveLater(leave: () => void, millis: number): void {
-    const timer = setTimeout(() => {
-      this.#delayed.delete(timer);
-      leave();
-    }, millis);
-    this.#delayed.add(timer);
-  }
-}
-
-function wordsOf(error: unknown): string {
-  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 }

@@ -42,6 +42,8 @@ export class CorruptRecords extends DataFolderError {
 export interface RecordFile {
   /** What was durable when the file was opened, oldest first. */
   readonly records: readonly unknown[];
+  /** The number of records in the file now. */
+  count(): number;
   /** Throws the system's error; then the record may be durable or not, and nothing can be appended any more. */
   append(record: unknown): void;
   close(): void;
@@ -85,7 +87,12 @@ export function openRecords(
   try {
     writer.recover(intact);
     const records = writer.compactIfDue(() => found) ?? found;
-    return { records, append: (record) => writer.append(record), close: () => writer.close() };
+    return {
+      records,
+      count: () => writer.count,
+      append: (record) => writer.append(record),
+      close: () => writer.close(),
+    };
   } catch (error) {
     writer.close();
     throw error;
@@ -131,6 +138,10 @@ class RecordWriter {
     this.#compactAt = options.compaction?.bytesMin ?? Number.POSITIVE_INFINITY;
   }
 
+  get count(): number {
+    return this.#count;
+  }
+
   /** Makes exactly these frames durable. */
   recover({ contents, end }: IntactFrames): void {
     const { calls, folder } = this.#options;
@@ -141,6 +152,7 @@ class RecordWriter {
     this.#write(frame, end - frame.length);
     syncFolder(calls, folder);
     this.#nowHolds(contents.length, end);
+    this.#durable.set(contents.length);
   }
 
   append(record: unknown): void {
@@ -197,7 +209,7 @@ class RecordWriter {
     } finally {
       calls.closeSync(file);
     }
-    this.#durable.reset();
+    this.#durable.set(0);
     // Windows does not replace a file that is open.
     this.#closeFile();
     calls.renameSync(`${this.#path}.new`, this.#path);

@@ -1,11 +1,19 @@
 /** A node's folder while the node runs: locked, checked against its identity before any write, with its records and files open. */
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../protocol.ts';
-import { type FileCalls, syncFolder } from './file-calls.ts';
-import type { FixedOptions } from './fixed-options.ts';
-import { Folder } from './folder.ts';
+import { damageOf } from './byte-ranges.ts';
+import { CheckedFolder } from './checked-folder.ts';
+import {
+  acceptsLoss,
+  ChecksumLog,
+  type Checksums,
+  checksumFileName,
+  readChecksums,
+} from './checksum-log.ts';
+import { type FileCalls, readIfThere, syncFolder } from './file-calls.ts';
+import { type FixedOptions, optionsToRecord } from './fixed-options.ts';
+import { entryOf, Folder } from './folder.ts';
 import { lockFolder } from './folder-lock.ts';
 import {
   DataFolderError,
@@ -16,7 +24,18 @@ import {
   readIdentity,
   writeIdentity,
 } from './identity.ts';
+import { PeerPositions, peerFileName } from './peer-positions.ts';
+import { readRecordCount, wasOpenedByOlderVersion } from './record-count.ts';
 import { type Compaction, openRecords, type RecordFile } from './record-file.ts';
+import { intactFrames } from './record-frames.ts';
+import { type Timeline, withNewStart, withWrites } from './timeline.ts';
+
+export const dataLost = 'this node has lost its data';
+
+/** Why a node whose folder has gone back in time must not run. */
+export function olderCopy(folder: string, peer: NodeId): string {
+  return `${dataLost}: ${folder} is an older copy of the folder that ${peer} knows; see "Backup and restore" in docs/running.md`;
+}
 
 export interface StorageOptions {
   readonly folder: string;
@@ -27,14 +46,23 @@ export interface StorageOptions {
   /** Describes the changes from the recorded options that must be refused. Default: none. */
   readonly optionChanges?: (recorded: FixedOptions) => string | undefined;
   readonly compaction: Compaction | undefined;
+  /** See `Program.repairsFiles`. */
+  readonly repairsFiles: boolean;
   readonly onWarning: (text: string) => void;
+  /** The checksums of a completed sync could not be written. The storage must be closed. */
+  readonly onFailure: (error: unknown) => void;
 }
 
 export interface Storage {
   readonly records: RecordFile;
-  readonly files: Folder;
+  readonly files: CheckedFolder;
+  readonly peers: PeerPositions;
   /** The ID of this folder. */
   readonly disk: string;
+  /** As of this start. */
+  readonly timeline: Timeline;
+  /** The number of durable records and syncs in the folder's whole life. No crash lowers it. */
+  writes(): number;
   /** False if the peer had another disk before. The first ID of a peer is made durable; throws if that fails. */
   recognises(peer: NodeId, disk: string): boolean;
   close(): void;
@@ -42,7 +70,7 @@ export interface Storage {
 
 /** Rejects with DataFolderError or with the system's error; then nothing is left open. */
 export async function openStorage(options: StorageOptions): Promise<Storage> {
-  const { folder, calls, owner, compaction, onWarning } = options;
+  const { folder, calls } = options;
   mkdirSync(folder, { recursive: true });
   const lock = await lockFolder(folder, calls);
   if (lock === undefined) throw new DataFolderError(`${folder} is in use by another running node`);
@@ -51,31 +79,99 @@ export async function openStorage(options: StorageOptions): Promise<Storage> {
     for (const closer of closers.splice(0).reverse()) closer();
   };
   try {
-    const found = readIdentity(folder, calls);
-    if (found !== undefined) refuseMismatch(found, options);
-    const records = openRecords(folder, calls, compaction, onWarning);
-    closers.push(records.close);
-    mkdirSync(join(folder, 'files'), { recursive: true });
-    for (const path of [folder, dirname(folder)]) syncFolder(calls, path);
-    const files = new Folder(join(folder, 'files'), calls);
-    closers.push(() => files.close());
-    // The identity is written last: where it exists, the records and the files must exist too.
-    const fixed = { ...found?.options, ...owner.options };
-    let identity: Identity = { ...(found ?? newIdentity(owner)), ...owner, options: fixed };
-    if (!isDeepStrictEqual(found, identity)) writeIdentity(folder, calls, identity);
-    const recognises = (peer: NodeId, disk: string): boolean => {
-      const known = identity.peerDisks.get(peer);
-      if (known !== undefined) return known === disk;
-      const next = { ...identity, peerDisks: new Map(identity.peerDisks).set(peer, disk) };
-      writeIdentity(folder, calls, next);
-      identity = next;
-      return true;
-    };
-    return { records, files, disk: identity.disk, recognises, close };
+    return { ...openLocked(options, (closer) => closers.push(closer)), close };
   } catch (error) {
     close();
     throw error;
   }
+}
+
+function openLocked(
+  options: StorageOptions,
+  onClose: (closer: () => void) => void,
+): Omit<Storage, 'close'> {
+  const { folder, calls, owner, compaction, onWarning, onFailure } = options;
+  const found = readIdentity(folder, calls);
+  if (found !== undefined) refuseMismatch(found, options);
+  if (wasOpenedByOlderVersion(folder, calls)) removeOutdated(options);
+  const peers = new PeerPositions(folder, calls);
+  // The peer that knows may be down now, and the others would admit the node.
+  if (peers.refusedBy !== undefined) throw new DataFolderError(olderCopy(folder, peers.refusedBy));
+  const sums = verifiedChecksums(options);
+  let identity = found ?? newIdentity(owner);
+  const update = (change: Partial<Identity>): void => {
+    writeIdentity(folder, calls, { ...identity, ...change });
+    identity = { ...identity, ...change };
+  };
+  const counted = withRemovals(compaction, (count) => {
+    // Before its first start, a folder has announced nothing.
+    if (identity.timeline.length > 0) update({ compacted: identity.compacted + count });
+  });
+  const records = openRecords(folder, calls, counted, onWarning);
+  onClose(records.close);
+  const path = join(folder, 'files');
+  mkdirSync(path, { recursive: true });
+  for (const each of [path, folder, dirname(folder)]) syncFolder(calls, each);
+  const plain = new Folder(path, calls);
+  onClose(() => plain.close());
+  const log = new ChecksumLog(options, sums, onFailure);
+  onClose(() => log.close());
+  const files = new CheckedFolder({ folder: plain, log, found: sums, onFailure });
+  onClose(() => files.close());
+  const writes = (): number => identity.compacted + records.count() + log.syncs;
+  // The identity is written last: where it exists, the records and the files must exist too.
+  update({ ...owner, options: optionsToRecord(found?.options, owner.options), timeline: withNewStart(identity.timeline, writes()) });
+  const recognises = (peer: NodeId, disk: string): boolean => {
+    const { peerDisks } = identity;
+    if (!peerDisks.has(peer)) update({ peerDisks: new Map(peerDisks).set(peer, disk) });
+    return identity.peerDisks.get(peer) === disk;
+  };
+  const { disk, timeline } = identity;
+  return { records, files, peers, disk, timeline, writes, recognises };
+}
+
+/** An older version has not kept these files up to date, and its peers may not have either. */
+function removeOutdated({ folder, calls }: StorageOptions): void {
+  for (const name of [checksumFileName, peerFileName]) rmSync(join(folder, name), { force: true });
+  syncFolder(calls, folder);
+}
+
+/** `onRemoval` is called before the compacted records replace the others. */
+function withRemovals(
+  compaction: Compaction | undefined,
+  onRemoval: (count: number) => void,
+): Compaction | undefined {
+  if (compaction === undefined) return undefined;
+  const compacted: Compaction['compacted'] = (all) => {
+    const records = compaction.compacted(all);
+    if (records.length < all.length) onRemoval(all.length - records.length);
+    return records;
+  };
+  return { ...compaction, compacted };
+}
+
+/** The checksums that the files match. Throws DataFolderError for a damaged file, unless the program repairs it. */
+function verifiedChecksums(options: StorageOptions): Checksums | undefined {
+  const { folder, calls, repairsFiles, onWarning } = options;
+  const found = readChecksums(folder, calls);
+  if (found === undefined) return undefined;
+  const intact = [...found.files].filter(([name, sums]) => {
+    const path = join(folder, 'files', entryOf(name));
+    const damage = damageOf(readIfThere(calls, path), sums);
+    if (damage === undefined) return true;
+    if (!repairsFiles) throw new DataFolderError(`${path} ${damage}; ${acceptsLoss}`);
+    onWarning(`${path} ${damage}; the protocol will try to repair it`);
+    return false;
+  });
+  return { ...found, files: new Map(intact) };
+}
+
+/** The timeline of a folder that is not open. Records that were durable count even if they are damaged now. */
+export function storedTimeline(folder: string, calls: FileCalls, identity: Identity): Timeline {
+  const { contents } = intactFrames(readIfThere(calls, join(folder, 'records')) ?? Buffer.alloc(0));
+  const records = Math.max(contents.length, readRecordCount(folder, calls));
+  const syncs = readChecksums(folder, calls)?.syncs ?? 0;
+  return withWrites(identity.timeline, identity.compacted + records + syncs);
 }
 
 function refuseMismatch(found: Identity, options: StorageOptions): void {

@@ -25,6 +25,8 @@ export interface ClusterOptions {
   readonly keepsRecords?: boolean;
   /** Enables injected disk failures (faulty-disk.ts). */
   readonly hasFaultyDisks?: boolean;
+  /** See NodeOptions, but the default is true: a test must not overlook a bug. */
+  readonly haltsOnBadMessage?: boolean;
   /** See node-process.ts. */
   readonly keepsJournal?: boolean;
   /** The number of servers, if not the model's default. */
@@ -172,6 +174,7 @@ export class Cluster {
       wallOriginMillis: this.keepsJournal ? this.#createdMillis : 0,
       servers: this.#options.servers,
       listening: this.#options.listening,
+      haltsOnBadMessage: this.#options.haltsOnBadMessage ?? true,
       changesNodes: this.#options.changesNodes ?? false,
       ...(places === undefined
         ? {}

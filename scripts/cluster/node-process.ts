@@ -14,7 +14,7 @@ import { type LocatedModel, locateModel } from '../models/located-model.ts';
 import { type FaultyDisk, faultyDisk } from './faulty-disk.ts';
 import { type ListenSettings, listenerClients, protocolToServe } from './listen-scope.ts';
 import { type FaultCounts, type FaultRates, networkFaultInjector } from './network-faults.ts';
-import { mayLoseDisk, withinBounds } from './run-scope.ts';
+import { mayLoseDisk, toleratesOldBackups, withinBounds } from './run-scope.ts';
 import { previewOf } from './state-preview.ts';
 
 export interface NodeSettings {
@@ -40,6 +40,7 @@ export interface NodeSettings {
   readonly listening?: ListenSettings | undefined;
   /** See NodeOptions. */
   readonly changesNodes?: boolean;
+  readonly haltsOnBadMessage?: boolean;
 }
 
 export type NodeCommand =
@@ -159,20 +160,20 @@ class NodeHost {
     this.#breakDisk = () => disk?.breakNext(faults.includes('failed sync') ? 'any' : 'records');
     // The other nodes check each other's disks. Recording them in every client of the listener would take hundreds of syncs.
     const isListenerClient = listening !== undefined && listenerClients.includes(settings.self);
+    const isOneMachine = settings.listen === undefined;
+    const served = protocolToServe(model, { ...settings, servers, listening });
     this.#node = await openNode({
       ...settings,
       ...(disk && { calls: disk.calls }),
       keepsJournal: keepsJournal,
-      protocol: this.#relayed(
-        model,
-        protocolToServe(model, { ...settings, servers, listening }),
-        listening?.origin,
-      ),
+      protocol: {
+        ...this.#relayed(model, served, listening?.origin),
+        toleratesOldBackups: toleratesOldBackups(model, isOneMachine),
+      },
       departures: networkFaults.departures,
       isDatagram: networkFaults.isDatagram,
       onLost: networkFaults.dropped,
-      mayLoseDisk: (peer) =>
-        isListenerClient || mayLoseDisk(model, peer, settings.listen === undefined),
+      mayLoseDisk: (peer) => isListenerClient || mayLoseDisk(model, peer, isOneMachine),
       onWarning: (text) => this.#sendReport({ kind: 'warning', text }),
       onHalt: (reason) => this.#sendReport({ kind: 'halted', reason }),
     });

@@ -56,14 +56,18 @@ export function neverCrashes(model: Model): readonly NodeId[] {
 
 /**
  * Whether the model shows that this node may come back with an empty disk. Under `disk loss` only servers may: a client would use
- * its request numbers again. An empty disk is also the oldest `old backup`, as long as the count of the node's starts survives.
- * That count is in the cluster's folder, which a machine of several may lose as a whole.
+ * its request numbers again. An empty disk is also the oldest `old backup`.
  */
-export function mayLoseDisk({ replay }: Model, node: NodeId, isOneMachine: boolean): boolean {
-  const { faults, crashable, protocol } = replay;
+export function mayLoseDisk(model: Model, node: NodeId, isOneMachine: boolean): boolean {
+  const { faults, crashable, protocol } = model.replay;
   if (crashable?.includes(node) === false) return false;
-  if (isOneMachine && faults.includes('old backup')) return true;
+  if (toleratesOldBackups(model, isOneMachine)) return true;
   return faults.includes('disk loss') && !protocol.clients.includes(node);
+}
+
+/** The count of a node's starts must survive. It is in the cluster's folder, which a machine of several may lose as a whole. */
+export function toleratesOldBackups({ replay }: Model, isOneMachine: boolean): boolean {
+  return isOneMachine && replay.faults.includes('old backup');
 }
 
 /** A short status line for a node: the model's own, or else the string fields of its state. */

@@ -9,6 +9,9 @@ import {
 } from '../../impl/runtime/fixed-options.ts';
 import { type Identity, readIdentity } from '../../impl/runtime/identity.ts';
 import { diskRefused } from '../../impl/runtime/node.ts';
+import { PeerPositions } from '../../impl/runtime/peer-positions.ts';
+import { olderCopy, storedTimeline } from '../../impl/runtime/storage.ts';
+import { wasOpenedByOlderVersion } from '../../impl/runtime/record-count.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { shortPath } from '../repository.ts';
@@ -43,6 +46,34 @@ export function refuseOtherOptions(folder: string, stored: StoredNodes, now: Opt
       `${shortPath(folder)} was written with ${changes}`,
       `Give the same ${hint} as before, or name another folder.`,
     );
+  }
+}
+
+/**
+ * Throws CommandError if a folder is older than another one shows. No node has run by then, so the right folder can still be put
+ * in its place.
+ */
+export function refuseOlderCopies(folder: string, nodes: readonly NodeId[]): void {
+  const stored = [...storedNodes(folder, nodes)].flatMap(([node, identity]) => {
+    const path = folderOf(folder, node);
+    try {
+      const peers = wasOpenedByOlderVersion(path, systemCalls) ? undefined : new PeerPositions(path, systemCalls);
+      return identity === undefined
+        ? []
+        : { node, path, peers, disk: identity.disk, timeline: storedTimeline(path, systemCalls, identity) };
+    } catch {
+      return [];
+    }
+  });
+  for (const { node, path, peers, disk, timeline } of stored) {
+    const witness =
+      peers?.refusedBy ?? stored.find((other) => other.peers?.hasGoneBack(node, disk, timeline))?.node;
+    if (witness !== undefined)
+      throw new CommandError(
+        exitCodes.system,
+        `${node} cannot start: ${olderCopy(shortPath(path), witness)}`,
+        'Restore all folders from one backup, or move this one away to run without its node.',
+      );
   }
 }
 

@@ -1,0 +1,78 @@
+/**
+ * The file `peers` holds the latest position that each peer has announced (timeline.ts). It is not synced: if a power failure
+ * leaves older positions or none, fewer peers are refused, never more. It also records that a peer has refused this folder.
+ */
+import { join } from 'node:path';
+import type { NodeId } from '../protocol.ts';
+import { type FileCalls, openOrMake, readIfThere, writeAll } from './file-calls.ts';
+import { frameAt, frameOf } from './frame.ts';
+import { hasReached, type Position, type Timeline } from './timeline.ts';
+
+export const peerFileName = 'peers';
+
+type Seen = Position & { readonly disk: string };
+
+interface Content {
+  readonly seen: readonly (readonly [NodeId, Seen])[];
+  readonly refusedBy?: NodeId | undefined;
+}
+
+export class PeerPositions {
+  readonly #path: string;
+  readonly #calls: FileCalls;
+  readonly #seen: Map<NodeId, Seen>;
+  #refusedBy: NodeId | undefined;
+
+  /** It only reads the folder. */
+  constructor(folder: string, calls: FileCalls) {
+    this.#path = join(folder, peerFileName);
+    this.#calls = calls;
+    const bytes = frameAt(readIfThere(calls, this.#path) ?? Buffer.alloc(0), 0);
+    const content: Content = typeof bytes === 'string' ? { seen: [] } : JSON.parse(`${bytes}`);
+    this.#seen = new Map(content.seen);
+    this.#refusedBy = content.refusedBy;
+  }
+
+  /** The peer that has found this folder to be an older copy. */
+  get refusedBy(): NodeId | undefined {
+    return this.#refusedBy;
+  }
+
+  /** Whether the peer has announced a position of this disk that the timeline lacks. */
+  hasGoneBack(peer: NodeId, disk: string | undefined, timeline: Timeline): boolean {
+    const seen = this.#seen.get(peer);
+    return seen !== undefined && seen.disk === disk && !hasReached(timeline, seen);
+  }
+
+  /** An earlier position, which an old connection may still deliver, is ignored. */
+  advance(peer: NodeId, next: Seen): void {
+    const seen = this.#seen.get(peer);
+    if (seen?.disk === next.disk && (next.start - seen.start || next.writes - seen.writes) <= 0)
+      return;
+    this.#seen.set(peer, next);
+    this.#write({ isSynced: false });
+  }
+
+  forget(peer: NodeId): void {
+    if (this.#seen.delete(peer)) this.#write({ isSynced: true });
+  }
+
+  recordRefusal(peer: NodeId): void {
+    this.#refusedBy = peer;
+    this.#write({ isSynced: true });
+  }
+
+  /** Never throws: the positions in memory still hold, and the next change writes them all. */
+  #write({ isSynced }: { readonly isSynced: boolean }): void {
+    const content: Content = { seen: [...this.#seen], refusedBy: this.#refusedBy };
+    try {
+      const file = this.#calls.openSync(this.#path, openOrMake);
+      try {
+        writeAll(this.#calls, file, frameOf(Buffer.from(JSON.stringify(content))), 0);
+        if (isSynced) this.#calls.fsyncSync(file);
+      } finally {
+        this.#calls.closeSync(file);
+      }
+    } catch {}
+  }
+}

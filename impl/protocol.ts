@@ -179,7 +179,7 @@ type AnyProgram = Program<any, any, any, any, any, any>;
 
 /**
  * The options of a protocol by name, as plain data, maps and sets. Functions among them are not compared.
- * impl/lib/with-options.ts builds this.
+ * impl/lib/option-classes.ts builds this.
  */
 export interface ProtocolOptions {
   /**

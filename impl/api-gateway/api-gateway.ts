@@ -4,6 +4,7 @@
  */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import {
   clockMax,
   integer,
@@ -14,7 +15,6 @@ import {
   variants,
 } from '../lib/validation/shape.ts';
 import { type Shapes, validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { authProgram, type RotateKey } from './auth-server.ts';
 import { clientProgram } from './client.ts';
@@ -64,20 +64,23 @@ export function apiGateway(options: Cluster & Partial<Limits>): Protocol {
   for (const node of clients) programs.set(node, clientProgram(settings));
   const protocol = { ...protocolOf('api-gateway', programs, clients), readsClock: true };
   const checked = validated(protocol, shapesOf(settings));
-  return withOptions(checked, settings, [
-    'clients',
-    'routes',
-    'accounts',
-    'secret',
-    'cryptography',
-    'lagTicks',
-    'tryTicks',
-    'triesMax',
-    'clientTicks',
-    'secondTicks',
-    'burst',
-    'refillTicks',
-    'sessionsMax',
-    'callsMax',
-  ]);
+  return withOptions(checked, settings, {
+    fixed: ['tokenTicks', 'sessionTicks', 'windowTicks', 'auth', 'gateways', 'services'],
+    changeable: [
+      'clients',
+      'routes',
+      'accounts',
+      'secret',
+      'cryptography',
+      'lagTicks',
+      'tryTicks',
+      'triesMax',
+      'clientTicks',
+      'secondTicks',
+      'burst',
+      'refillTicks',
+      'sessionsMax',
+      'callsMax',
+    ],
+  });
 }

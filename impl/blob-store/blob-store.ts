@@ -1,12 +1,12 @@
 /** A strongly consistent blob store in the style of Windows Azure Storage (Calder et al., SOSP 2011, sections 4 and 5). */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import type { RaftOptions } from '../raft/options.ts';
-import { embeddedOptions } from '../raft/options.ts';
+import { embeddedFixed, embeddedOptions } from '../raft/options.ts';
 import { replicatedStateMachine } from '../raft/replicated-state-machine.ts';
 import { custodianProgram } from './custodian.ts';
 import { extentNodeProgram } from './extent-node.ts';
@@ -68,18 +68,29 @@ export function blobStore(options: BlobStoreOptions): Protocol {
   return withOptions(
     checked,
     { ...options, ...limits, addedNodes, ...embeddedOptions(raft) },
-    [
-      'clients',
-      'custodians',
-      'raft',
-      'replicate',
-      'attemptsMax',
-      'storageTicks',
-      'scanTicks',
-      'scanExtents',
-      'deadScans',
-      'graceScans',
-    ],
-    ['addedNodes'],
+    {
+      fixed: [
+        'managers',
+        'extentNodes',
+        'addedNodes',
+        'copies',
+        'blockBytes',
+        'extentBlocks',
+        ...embeddedFixed,
+      ],
+      changeable: [
+        'clients',
+        'custodians',
+        'raft',
+        'replicate',
+        'attemptsMax',
+        'storageTicks',
+        'scanTicks',
+        'scanExtents',
+        'deadScans',
+        'graceScans',
+      ],
+      growing: ['addedNodes'],
+    },
   );
 }

@@ -1,8 +1,8 @@
 /** A group of nodes that broadcast to each other: its options and their defaults. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type MemberProgram, memberProgram } from './member-program.ts';
 import type { Setting } from './message.ts';
@@ -36,5 +36,8 @@ export function broadcastGroup(
       broadcastShapes(nodes),
     ),
   );
-  return withOptions(checked, setting, ['window', 'fanout', 'seed', 'reorderMax', 'gossipTicks']);
+  return withOptions(checked, setting, {
+    fixed: ['kind', 'order', 'inboxMax', 'nodes'],
+    changeable: ['window', 'fanout', 'seed', 'reorderMax', 'gossipTicks'],
+  });
 }

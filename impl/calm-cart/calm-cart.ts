@@ -1,10 +1,10 @@
 /** A replicated shopping cart without coordination (Hellerstein and Alvaro, "Keeping CALM", CACM 2020). */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type ReplicaProgram, replicaProgram } from './replica.ts';
@@ -45,10 +45,12 @@ export function calmCart(options: CartOptions): Protocol<ReplicaProgram | Client
   const checked = inPieces(
     validated(protocolOf('calm-cart', programs, clients), cartShapes(clients)),
   );
-  return withOptions(checked, { ...options, updatesMax }, [
-    'clients',
-    'retryTicks',
-    'gossipTicks',
-    'gossipMax',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, updatesMax },
+    {
+      fixed: ['replicas', 'updatesMax'],
+      changeable: ['clients', 'retryTicks', 'gossipTicks', 'gossipMax'],
+    },
+  );
 }

@@ -7,8 +7,8 @@ import type { Written } from '../http-cache/message.ts';
 import { type OriginProgram, originProgram } from '../http-cache/origin.ts';
 import { httpCacheShapes } from '../http-cache/shapes.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type Edge, edgeProgram } from './edge.ts';
@@ -42,20 +42,27 @@ export function cdn({ site = [], ...options }: CdnOptions): Protocol<CdnProgram>
   const protocol = { ...protocolOf('cdn', programs, clients), readsClock: true };
   // The input `evict` is for the nodes that have a cache.
   const checked = validated(protocol, httpCacheShapes({ clients: serversOf(settings) }));
-  return withOptions(checked, { ...settings, site }, [
-    'site',
-    'clients',
-    'capacity',
-    'originTicks',
-    'shieldTicks',
-    'edgeTicks',
-    'attemptsMax',
-    'purgeTicks',
-    'retryTicks',
-    'logMax',
-    'batchMax',
-    'probeTicks',
-    'lossesMax',
-    'hysteresisTicks',
-  ]);
+  return withOptions(
+    checked,
+    { ...settings, site },
+    {
+      fixed: ['origin', 'shield', 'pops'],
+      changeable: [
+        'site',
+        'clients',
+        'capacity',
+        'originTicks',
+        'shieldTicks',
+        'edgeTicks',
+        'attemptsMax',
+        'purgeTicks',
+        'retryTicks',
+        'logMax',
+        'batchMax',
+        'probeTicks',
+        'lossesMax',
+        'hysteresisTicks',
+      ],
+    },
+  );
 }

@@ -4,9 +4,9 @@
  * Freedman, USENIX ATC 2009) is an operation of its own: a `read` is answered by any server.
  */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { masterProgram } from './master.ts';
@@ -61,10 +61,12 @@ export function chainReplication(options: ChainOptions): Protocol {
     },
   };
   const checked = inPieces(validated(protocol, chainReplicationShapes(master, servers)));
-  return withOptions(checked, { ...options, master }, [
-    'clients',
-    'chainLength',
-    'attemptsMax',
-    'asks',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, master },
+    {
+      fixed: ['servers', 'founders', 'master'],
+      changeable: ['clients', 'chainLength', 'attemptsMax', 'asks'],
+    },
+  );
 }

@@ -1,8 +1,8 @@
 /** The protocol: callers, a circuit breaker, and a service whose shards fail independently. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BreakerProgram, breakerProgram } from './breaker.ts';
 import { noCircuits } from './circuits.ts';
@@ -28,5 +28,8 @@ export function circuitBreaker(
     protocolOf('circuit-breaker', programs, clients),
     circuitBreakerShapes(service),
   );
-  return withOptions(checked, setting, ['limits', 'slowTicks', 'coolDownTicks', 'patienceTicks']);
+  return withOptions(checked, setting, {
+    fixed: ['breaker', 'service'],
+    changeable: ['limits', 'slowTicks', 'coolDownTicks', 'patienceTicks'],
+  });
 }

@@ -4,9 +4,9 @@
  */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { variants } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram, type Now } from './client.ts';
 import { type ClockOptions, clockSettings } from './options.ts';
@@ -30,12 +30,15 @@ export function clockSync({ clients, ...options }: ClockSyncOptions): Protocol {
     { ...protocolOf('clock-sync', programs, clients), readsClock: true },
     { operations: variants<Now>({ now: {} }), inputs: [[settings.timeServers, calibration]] },
   );
-  return withOptions(checked, settings, [
-    'falsetickersMax',
-    'errorTicks',
-    'driftOneIn',
-    'slewOneIn',
-    'pollTicks',
-    'pollRetryTicks',
-  ]);
+  return withOptions(checked, settings, {
+    fixed: ['timeServers'],
+    changeable: [
+      'falsetickersMax',
+      'errorTicks',
+      'driftOneIn',
+      'slewOneIn',
+      'pollTicks',
+      'pollRetryTicks',
+    ],
+  });
 }

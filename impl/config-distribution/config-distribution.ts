@@ -4,8 +4,8 @@
  */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { type Shapes, validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { controlPlaneProgram } from './control-plane.ts';
 import { type DistributionOptions, distributionSettings } from './options.ts';
@@ -31,5 +31,8 @@ export function configDistribution(options: DistributionOptions): Protocol {
       [proxies, reading],
     ],
   } satisfies Shapes);
-  return withOptions(checked, settings, ['proxies', 'entriesMax', 'uploadTicks', 'pollTicks']);
+  return withOptions(checked, settings, {
+    fixed: ['mode', 'snapshotBytes', 'control', 'stores'],
+    changeable: ['proxies', 'entriesMax', 'uploadTicks', 'pollTicks'],
+  });
 }

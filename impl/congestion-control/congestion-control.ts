@@ -1,9 +1,9 @@
 /** Clients that send to one server through one bottleneck queue. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, type ClientSetting, clientProgram } from './client.ts';
 import type { Controller } from './controller.ts';
@@ -45,17 +45,20 @@ export function congestionControl(
     protocolOf('congestion-control', programs, [...setting.clients.keys()]),
     congestionControlShapes,
   );
-  return withOptions(checked, setting, [
-    'clients',
-    'tickMillis',
-    'clockTicks',
-    'initialWindow',
-    'duplicateThreshold',
-    'timeout',
-    'queueMax',
-    'markThreshold',
-    'serviceTicks',
-    'dropPolicy',
-    'reassemblyTicks',
-  ]);
+  return withOptions(checked, setting, {
+    fixed: ['windowMax', 'packetBytes'],
+    changeable: [
+      'clients',
+      'tickMillis',
+      'clockTicks',
+      'initialWindow',
+      'duplicateThreshold',
+      'timeout',
+      'queueMax',
+      'markThreshold',
+      'serviceTicks',
+      'dropPolicy',
+      'reassemblyTicks',
+    ],
+  });
 }

@@ -1,8 +1,8 @@
 /** A replicated key-value store on a hash ring, which nodes join and leave while clients use it. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { ringOf } from './ring.ts';
@@ -65,5 +65,12 @@ export function consistentHashing(options: ConsistentHashingOptions): Protocol<R
     },
   };
   const checked = inPieces(validated(protocol, consistentHashingShapes(options)));
-  return withOptions(checked, { ...options, first, copies, placesEach }, ['clients', 'batch']);
+  return withOptions(
+    checked,
+    { ...options, first, copies, placesEach },
+    {
+      fixed: ['service', 'servers', 'first', 'placesEach', 'copies'],
+      changeable: ['clients', 'batch'],
+    },
+  );
 }

@@ -1,10 +1,10 @@
 /** COPS with get-transactions (Lloyd, Freedman, Kaminsky and Andersen, SOSP 2011): causal+ consistency across data centres. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NamedValues, NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { copsShapes } from './shapes.ts';
@@ -47,11 +47,8 @@ export function copsCausal(options: CopsOptions): Protocol<ShardProgram | Client
   const clients = [...homes.keys()];
   const protocol = protocolOf('cops-causal', programs, clients);
   const checked = inPieces(validated(protocol, copsShapes([...sites.keys()], clients)));
-  return withOptions(checked, options, [
-    'clients',
-    'retryTicks',
-    'resendTicks',
-    'resendMax',
-    'pollTicks',
-  ]);
+  return withOptions(checked, options, {
+    fixed: ['sites'],
+    changeable: ['clients', 'retryTicks', 'resendTicks', 'resendMax', 'pollTicks'],
+  });
 }

@@ -1,8 +1,8 @@
 /** Replicas of one store of conflict-free replicated data types. Clients read and update any replica, and all replicas converge. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import type { Options } from './options.ts';
 import { type ReplicaProgram, replicaProgram } from './replica-program.ts';
@@ -27,10 +27,12 @@ export function crdts(
     ),
   );
   const restorable = { ...checked, toleratesOldBackups: true };
-  return withOptions(restorable, { ...options, schema, replicas }, [
-    'periodTicks',
-    'bufferMax',
-    'unansweredMax',
-    'usesWallClock',
-  ]);
+  return withOptions(
+    restorable,
+    { ...options, schema, replicas },
+    {
+      fixed: ['schema', 'replicas'],
+      changeable: ['periodTicks', 'bufferMax', 'unansweredMax', 'usesWallClock'],
+    },
+  );
 }

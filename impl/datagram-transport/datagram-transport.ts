@@ -4,9 +4,9 @@
  */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { integer, refined, text, variants } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type ClientInput, endpointProgram, type Operation } from './endpoint.ts';
 import { type Settings, settingsOf } from './options.ts';
@@ -41,16 +41,19 @@ export function datagramTransport(options: Partial<Settings> = {}): Protocol {
     { ...protocolOf('datagram-transport', programs, nodes), readsClock: true },
     { operations, inputs: [[['client'], inputs]] },
   );
-  return withOptions(checked, settings, [
-    'controller',
-    'frameBytes',
-    'sendBufferBytes',
-    'rangesMax',
-    'packetThreshold',
-    'initialWindow',
-    'windowMax',
-    'probeTicksMin',
-    'probeTicksMax',
-    'challengeTicks',
-  ]);
+  return withOptions(checked, settings, {
+    fixed: ['streams', 'streamWindowBytes', 'connectionWindowBytes'],
+    changeable: [
+      'controller',
+      'frameBytes',
+      'sendBufferBytes',
+      'rangesMax',
+      'packetThreshold',
+      'initialWindow',
+      'windowMax',
+      'probeTicksMin',
+      'probeTicksMax',
+      'challengeTicks',
+    ],
+  });
 }

@@ -4,9 +4,9 @@
  */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { flag, name, variants } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram, type Operation } from './client.ts';
 import { enactorProgram } from './enactor.ts';
@@ -35,15 +35,18 @@ export function dnsLoadBalancing(options: Cluster & Partial<Limits>): Protocol {
       [[...endpoints.keys()], variants<SetServing>({ setServing: { serving: flag } })],
     ],
   } satisfies Shapes);
-  return withOptions(checked, settings, [
-    'clients',
-    'checkTicks',
-    'missesMax',
-    'pollTicks',
-    'plansKept',
-    'ttlSeconds',
-    'secondTicks',
-    'attemptTicks',
-    'deadlineTicks',
-  ]);
+  return withOptions(checked, settings, {
+    fixed: ['planner', 'enactors', 'nameServer', 'endpoints', 'names'],
+    changeable: [
+      'clients',
+      'checkTicks',
+      'missesMax',
+      'pollTicks',
+      'plansKept',
+      'ttlSeconds',
+      'secondTicks',
+      'attemptTicks',
+      'deadlineTicks',
+    ],
+  });
 }

@@ -1,7 +1,7 @@
 /** Name resolution with stubs, a caching resolver, and primary and secondary servers (RFC 1034, RFC 2308, RFC 8767). */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type AuthorityProgram, authorityProgram } from './authority.ts';
 import { type Options, primaryOf, serversOf, settingOf } from './options.ts';
@@ -33,22 +33,25 @@ export function dnsResolution(options: Options): Protocol<DnsProgram> {
     },
   };
   const checked = validated(protocol, dnsResolutionShapes(stubs, primaries));
-  return withOptions(checked, setting, [
-    'stubs',
-    'timeout',
-    'triesMax',
-    'secondTicks',
-    'capacity',
-    'ttl',
-    'negativeTtl',
-    'staleMax',
-    'secret',
-    'batchMax',
-    'refresh',
-    'retry',
-    'expire',
-    'queriesMax',
-    'questionsMax',
-    'refreshesMax',
-  ]);
+  return withOptions(checked, setting, {
+    fixed: ['hostnames', 'resolver', 'zones', 'numbersAtOnce'],
+    changeable: [
+      'stubs',
+      'timeout',
+      'triesMax',
+      'secondTicks',
+      'capacity',
+      'ttl',
+      'negativeTtl',
+      'staleMax',
+      'secret',
+      'batchMax',
+      'refresh',
+      'retry',
+      'expire',
+      'queriesMax',
+      'questionsMax',
+      'refreshesMax',
+    ],
+  });
 }

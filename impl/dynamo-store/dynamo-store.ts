@@ -1,10 +1,10 @@
 /** A leaderless replicated store with quorums (DeCandia et al., "Dynamo", SOSP 2007): its options and their defaults. */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkQuorums, majority } from '../lib/quorum.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './coordinator.ts';
 import { emptyTree } from './merkle.ts';
@@ -46,7 +46,19 @@ export function dynamoStore(options: Options): Protocol<DynamoStoreProgram> {
     },
   };
   const checked = inPieces(validated(protocol, dynamoStoreShapes(replicas, placement)));
-  return withOptions(checked, setting, ['clients', 'pageMax', 'compares']);
+  return withOptions(checked, setting, {
+    fixed: [
+      'replicas',
+      'spares',
+      'replicationFactor',
+      'readQuorum',
+      'writeQuorum',
+      'virtualNodes',
+      'smallLeafMax',
+      'numbersAtOnce',
+    ],
+    changeable: ['clients', 'pageMax', 'compares'],
+  });
 }
 
 const defaults = { virtualNodes: 16, pageMax: 100 } satisfies Partial<Setting>;

@@ -1,7 +1,7 @@
 /** Two failure detectors, configured: SWIM with Lifeguard's additions for slow observers, and heartbeats with phi accrual. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type DetectorProgram, detectorProgram } from './detector-program.ts';
 import {
@@ -43,16 +43,19 @@ export function failureDetector({ nodes, ...options }: DetectorOptions): Protoco
     { name: 'failure-detector', nodes, clients: nodes, program: () => program },
     failureDetectorShapes,
   );
-  return withOptions(checked, setting, [
-    'seeds',
-    'beatTicks',
-    'windowBeats',
-    'doubtMax',
-    'helpers',
-    'copies',
-    'claimsMax',
-    'incarnationMax',
-  ]);
+  return withOptions(checked, setting, {
+    fixed: ['numbers'],
+    changeable: [
+      'seeds',
+      'beatTicks',
+      'windowBeats',
+      'doubtMax',
+      'helpers',
+      'copies',
+      'claimsMax',
+      'incarnationMax',
+    ],
+  });
 }
 
 export interface HeartbeatOptions extends Partial<HeartbeatSetting> {
@@ -84,11 +87,8 @@ export function heartbeatDetector(options: HeartbeatOptions): Protocol<Heartbeat
     { name: 'failure-detector', nodes, clients: nodes, readsClock: true, program: () => program },
     heartbeatShapes,
   );
-  return withOptions(checked, setting, [
-    'intervalTicks',
-    'threshold',
-    'samplesMax',
-    'deviationMinTicks',
-    'marginTicks',
-  ]);
+  return withOptions(checked, setting, {
+    fixed: ['nodes'],
+    changeable: ['intervalTicks', 'threshold', 'samplesMax', 'deviationMinTicks', 'marginTicks'],
+  });
 }

@@ -1,8 +1,8 @@
 /** A multi-tenant key-value service with two kinds of bulkheads: cells behind thin routers, and shuffle shards within each cell. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { controllerProgram } from './controller.ts';
@@ -30,13 +30,16 @@ export function faultIsolation(options: Nodes & Partial<Limits>): Protocol {
     protocolOf('fault-isolation', programs, clients),
     isolationShapes(config),
   );
-  return withOptions(checked, config, [
-    'clients',
-    'routers',
-    'capacity',
-    'batchMax',
-    'attemptsMax',
-    'retryTicks',
-    'resendTicks',
-  ]);
+  return withOptions(checked, config, {
+    fixed: ['shardSize', 'overlapMax', 'controller', 'cells'],
+    changeable: [
+      'clients',
+      'routers',
+      'capacity',
+      'batchMax',
+      'attemptsMax',
+      'retryTicks',
+      'resendTicks',
+    ],
+  });
 }

@@ -1,7 +1,7 @@
 /** HTTP caching (RFC 9111, RFC 5861): browsers with private caches, a shared reverse proxy, and the origin. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type CacheProgram, cacheProgram } from './cache.ts';
 import { ticks, type Written } from './message.ts';
@@ -62,13 +62,20 @@ export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram>
     },
   };
   const checked = validated(protocol, httpCacheShapes(options));
-  return withOptions(checked, { ...options, proxy }, [
-    'site',
-    'clients',
-    'capacity',
-    'timeoutTicks',
-    'answersHead',
-    'datesPages',
-    'secondsMax',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, proxy },
+    {
+      fixed: ['origin', 'proxy'],
+      changeable: [
+        'site',
+        'clients',
+        'capacity',
+        'timeoutTicks',
+        'answersHead',
+        'datesPages',
+        'secondsMax',
+      ],
+    },
+  );
 }

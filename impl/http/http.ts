@@ -2,9 +2,9 @@
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type HttpOptions, settingsOf } from './options.ts';
@@ -24,13 +24,20 @@ export function http(options: HttpOptions): Protocol<HttpProgram> {
   const protocol = protocolOf('http', programs, clients);
   const timed = secondTicks === undefined ? protocol : { ...protocol, readsClock: true };
   const checked = inPieces(validated(timed, httpShapes(server, clients)));
-  return withOptions(checked, { ...settings, numbersAtOnce: blockOf(settings.numbersAtOnce) }, [
-    'clients',
-    'workMax',
-    'secondTicks',
-    'timeoutTicks',
-    'workTicks',
-    'limitTicks',
-    'idleTicks',
-  ]);
+  return withOptions(
+    checked,
+    { ...settings, numbersAtOnce: blockOf(settings.numbersAtOnce) },
+    {
+      fixed: ['hasLifecycle', 'server', 'numbersAtOnce'],
+      changeable: [
+        'clients',
+        'workMax',
+        'secondTicks',
+        'timeoutTicks',
+        'workTicks',
+        'limitTicks',
+        'idleTicks',
+      ],
+    },
+  );
 }

@@ -4,9 +4,9 @@
  */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { name, oneOf, text, variants } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { backendProgram } from './backend.ts';
 import { balancerProgram } from './balancer.ts';
@@ -47,16 +47,19 @@ export function l4LoadBalancer(options: Options): Protocol {
       [clients, packets],
     ],
   });
-  return withOptions(checked, settings, [
-    'clients',
-    'trackedMax',
-    'halfOpenMax',
-    'idleTicks',
-    'announceTicks',
-    'holdTicks',
-    'probeTicks',
-    'unhealthyTicks',
-    'retryTicks',
-    'timeoutTicks',
-  ]);
+  return withOptions(checked, settings, {
+    fixed: ['slots', 'active', 'daisyChaining', 'balancers', 'backends'],
+    changeable: [
+      'clients',
+      'trackedMax',
+      'halfOpenMax',
+      'idleTicks',
+      'announceTicks',
+      'holdTicks',
+      'probeTicks',
+      'unhealthyTicks',
+      'retryTicks',
+      'timeoutTicks',
+    ],
+  });
 }

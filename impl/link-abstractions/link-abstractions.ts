@@ -1,8 +1,8 @@
 /** A group of nodes with an authenticated perfect link between each pair. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type AuthenticatedProgram, authenticatedLink, type Keys } from './authenticated-link.ts';
 import type { Setting } from './message.ts';
@@ -19,5 +19,8 @@ export function linkAbstractions(setting: Setting, keys: Keys): Protocol<Authent
     { name: 'link-abstractions', nodes, clients: nodes, program: () => program },
     linkAbstractionsShapes,
   );
-  return withOptions(checked, setting, ['timeoutTicks']);
+  return withOptions(checked, setting, {
+    fixed: ['nodes', 'window'],
+    changeable: ['timeoutTicks'],
+  });
 }

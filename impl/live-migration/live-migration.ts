@@ -1,9 +1,9 @@
 /** A service whose table moves from one store to another while it is in use. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type InstanceProgram, instanceProgram } from './instance.ts';
 import type { Setting } from './message.ts';
@@ -59,11 +59,12 @@ export function liveMigration(options: LiveMigrationOptions): Protocol<Migration
     },
   };
   const checked = inPieces(validated(protocol, liveMigrationShapes(options)));
-  return withOptions(checked, { ...options, first }, [
-    'instances',
-    'batch',
-    'giveUpAfter',
-    'lagMax',
-    'compare',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, first },
+    {
+      fixed: ['x', 'y', 'migrator', 'first'],
+      changeable: ['instances', 'batch', 'giveUpAfter', 'lagMax', 'compare'],
+    },
+  );
 }

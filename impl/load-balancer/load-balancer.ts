@@ -1,9 +1,9 @@
 /** A layer 7 load balancer: clients, independent balancers, and the backends that they share. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BackendProgram, backendProgram } from './backend.ts';
 import { type BalancerProgram, balancerProgram } from './balancer.ts';
@@ -26,20 +26,23 @@ export function loadBalancer(setting: Setting): Protocol<LoadBalancerProgram> {
     protocolOf('load-balancer', programs, setting.clients),
     loadBalancerShapes(setting),
   );
-  return withOptions(checked, setting, [
-    'clients',
-    'seed',
-    'checkTicks',
-    'tellTicks',
-    'missesMax',
-    'errorsMax',
-    'ejectedMax',
-    'coldMax',
-    'choices',
-    'triesMax',
-    'queueMax',
-    'weights',
-    'ticks',
-    'ejectionsMax',
-  ]);
+  return withOptions(checked, setting, {
+    fixed: ['balancers', 'backends'],
+    changeable: [
+      'clients',
+      'seed',
+      'checkTicks',
+      'tellTicks',
+      'missesMax',
+      'errorsMax',
+      'ejectedMax',
+      'coldMax',
+      'choices',
+      'triesMax',
+      'queueMax',
+      'weights',
+      'ticks',
+      'ejectionsMax',
+    ],
+  });
 }

@@ -1,8 +1,8 @@
 /** Local caches, configured: application processes that each have a cache, their clients, and the database that they share. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type DatabaseProgram, databaseProgram } from './database.ts';
@@ -25,18 +25,21 @@ export function localCache(options: Layout & Partial<Tuning>): Protocol<LocalCac
   ]);
   const protocol = { ...protocolOf('local-cache', programs, clients), readsClock: true };
   const checked = validated(protocol, localCacheShapes);
-  return withOptions(checked, settings, [
-    'clients',
-    'capacity',
-    'ttlTicks',
-    'jitterTicks',
-    'refreshTicks',
-    'negativeTicks',
-    'errorTicks',
-    'loadTicks',
-    'dirtyMax',
-    'flushTicks',
-    'retryTicks',
-    'callTicks',
-  ]);
+  return withOptions(checked, settings, {
+    fixed: ['policy', 'database', 'processes'],
+    changeable: [
+      'clients',
+      'capacity',
+      'ttlTicks',
+      'jitterTicks',
+      'refreshTicks',
+      'negativeTicks',
+      'errorTicks',
+      'loadTicks',
+      'dirtyMax',
+      'flushTicks',
+      'retryTicks',
+      'callTicks',
+    ],
+  });
 }

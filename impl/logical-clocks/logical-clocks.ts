@@ -1,8 +1,8 @@
 /** Locks without a server, by logical clocks (Lamport 1978): the options and their defaults. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type LockProgram, lockProgram } from './lock-program.ts';
 import { logicalClocksShapes } from './shapes.ts';
@@ -38,8 +38,12 @@ export function logicalClocks(options: LogicalClocksOptions): Protocol<LockProgr
       logicalClocksShapes,
     ),
   );
-  return withOptions(checked, { ...options, processes: processes.toSorted() }, [
-    'waitingMax',
-    'reorderMax',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, processes: processes.toSorted() },
+    {
+      fixed: ['processes', 'driftMax'],
+      changeable: ['waitingMax', 'reorderMax'],
+    },
+  );
 }

@@ -2,10 +2,10 @@
 
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NamedValues, NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type Limits, queueNode, repositoryNode } from './message.ts';
@@ -55,18 +55,25 @@ export function mergeQueue(options: MergeQueueOptions): Protocol<AnyProgram> {
     throw new RangeError('two nodes have the same name');
   const protocol = protocolOf('merge-queue', programs, clients);
   const checked = inPieces(validated(protocol, mergeQueueShapes(clients, runners)));
-  return withOptions(checked, { ...options, ...limits, files }, [
-    'runners',
-    'clients',
-    'batchMax',
-    'depth',
-    'passesMin',
-    'failuresMin',
-    'pullsMax',
-    'pageMax',
-    'buildTicks',
-    'timeoutsMax',
-    'pollTicks',
-    'retryTicks',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, ...limits, files },
+    {
+      fixed: ['files'],
+      changeable: [
+        'runners',
+        'clients',
+        'batchMax',
+        'depth',
+        'passesMin',
+        'failuresMin',
+        'pullsMax',
+        'pageMax',
+        'buildTicks',
+        'timeoutsMax',
+        'pollTicks',
+        'retryTicks',
+      ],
+    },
+  );
 }

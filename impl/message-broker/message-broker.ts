@@ -2,10 +2,10 @@
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BrokerProgram, brokerProgram } from './broker.ts';
 import { type ConsumerProgram, consumerProgram } from './consumer.ts';
@@ -51,15 +51,22 @@ export function messageBroker(parties: Parties): Protocol<MessageBrokerProgram> 
     throw new RangeError('two nodes have one name');
   const shapes = messageBrokerShapes(setting, producers, [...consumers.keys()]);
   const checked = inPieces(validated(protocolOf('message-broker', programs, producers), shapes));
-  return withOptions(checked, { ...parties, ...setting, numbersAtOnce: blockOf(numbersAtOnce) }, [
-    'producers',
-    'consumers',
-    'members',
-    'receivesMax',
-    'quota',
-    'weights',
-    'ticks',
-    'backlogMax',
-    'fetchMax',
-  ]);
+  return withOptions(
+    checked,
+    { ...parties, ...setting, numbersAtOnce: blockOf(numbersAtOnce) },
+    {
+      fixed: ['partitions', 'broker', 'subscriptions', 'numbersAtOnce'],
+      changeable: [
+        'producers',
+        'consumers',
+        'members',
+        'receivesMax',
+        'quota',
+        'weights',
+        'ticks',
+        'backlogMax',
+        'fetchMax',
+      ],
+    },
+  );
 }

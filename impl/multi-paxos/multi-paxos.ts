@@ -4,9 +4,9 @@
  */
 
 import { operationShape } from '../lib/key-value.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { serverProgram } from './server-program.ts';
@@ -52,12 +52,15 @@ export function multiPaxos(options: MultiPaxosOptions): Protocol {
   };
   const shapes = { operations: operationShape, inputs: giveUp } satisfies Shapes;
   const checked = inPieces(validated(protocol, shapes));
-  return withOptions(checked, options, [
-    'clients',
-    'heartbeatTicks',
-    'electionTicks',
-    'retryTicks',
-    'retained',
-    'ballotMax',
-  ]);
+  return withOptions(checked, options, {
+    fixed: ['servers'],
+    changeable: [
+      'clients',
+      'heartbeatTicks',
+      'electionTicks',
+      'retryTicks',
+      'retained',
+      'ballotMax',
+    ],
+  });
 }

@@ -6,6 +6,7 @@
 
 import { calibration, timeServerProgram } from '../clock-sync/server.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { access } from '../lib/transactions/shapes.ts';
 import {
   fields,
@@ -17,14 +18,13 @@ import {
   variants,
 } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import {
   type EmbeddedMachine,
   type EmbeddedOptions,
   embeddedServer,
 } from '../raft/embedded-server.ts';
-import { embeddedOptions } from '../raft/options.ts';
+import { embeddedFixed, embeddedOptions } from '../raft/options.ts';
 import type { Transfer } from '../raft/transfer.ts';
 import { clientProgram } from './client.ts';
 import { type NewSqlOptions, settingsOf } from './options.ts';
@@ -64,17 +64,20 @@ export function newsql(options: NewSqlOptions, replicate: Replicate = embeddedSe
   return withOptions(
     checked,
     { ...options, ...embeddedOptions(options.raft), versionsMax: settings.versionsMax },
-    [
-      'clients',
-      'clock',
-      'raft',
-      'attemptsMax',
-      'retryTicks',
-      'resendTicks',
-      'timeoutTicks',
-      'workBytesMax',
-      'rowsBytesMax',
-    ],
+    {
+      fixed: ['shards', 'versionsMax', ...embeddedFixed],
+      changeable: [
+        'clients',
+        'clock',
+        'raft',
+        'attemptsMax',
+        'retryTicks',
+        'resendTicks',
+        'timeoutTicks',
+        'workBytesMax',
+        'rowsBytesMax',
+      ],
+    },
   );
 }
 

@@ -1,8 +1,8 @@
 /** The protocol: clients, a load shedder, and the stages behind it. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type ShedderProgram, shedderProgram } from './load-shedder.ts';
@@ -27,15 +27,18 @@ export function overloadControl(setting: Setting): Protocol<OverloadProgram> {
     protocolOf('overload-control', programs, clients),
     overloadControlShapes,
   );
-  return withOptions(checked, setting, [
-    'clients',
-    'limit',
-    'learning',
-    'beatTicks',
-    'renewTicks',
-    'patienceTicks',
-    'lineMax',
-    'longWait',
-    'shortWait',
-  ]);
+  return withOptions(checked, setting, {
+    fixed: ['door', 'stages'],
+    changeable: [
+      'clients',
+      'limit',
+      'learning',
+      'beatTicks',
+      'renewTicks',
+      'patienceTicks',
+      'lineMax',
+      'longWait',
+      'shortWait',
+    ],
+  });
 }

@@ -4,8 +4,8 @@
  * site it is two-phase commit (section 5).
  */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type AcceptorProgram, acceptorProgram } from './acceptor.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -46,5 +46,8 @@ export function paxosCommit(transaction: Transaction): Protocol<PaxosCommitProgr
     },
   };
   const checked = validated(protocol, paxosCommitShapes(transaction));
-  return withOptions(checked, transaction, ['ballotMax']);
+  return withOptions(checked, transaction, {
+    fixed: ['participants', 'acceptors', 'leaders', 'client'],
+    changeable: ['ballotMax'],
+  });
 }

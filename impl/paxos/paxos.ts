@@ -1,8 +1,8 @@
 /** A key-value store on CASPaxos (Rystsov 2018). Single-decree Paxos is in single-decree/, and Multi-Paxos in impl/multi-paxos/. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { checkQuorums, majority } from '../lib/quorum.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type CollectingProgram, collectingProgram } from './collector.ts';
@@ -62,10 +62,12 @@ export function paxos(options: PaxosOptions): Protocol<CollectingProgram | Clien
     program: (node) => (acceptors.includes(node) ? ofAcceptor : ofClient),
   };
   const checked = validated(protocol, paxosShapes(acceptors));
-  return withOptions(checked, { ...options, ...setting }, [
-    'clients',
-    'attemptsMax',
-    'removalTicks',
-    'collectTicks',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, ...setting },
+    {
+      fixed: ['acceptors', 'prepareQuorum', 'acceptQuorum', 'remembered'],
+      changeable: ['clients', 'attemptsMax', 'removalTicks', 'collectTicks'],
+    },
+  );
 }

@@ -4,9 +4,9 @@
  */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { coordinatorProgram } from './coordinator.ts';
@@ -121,18 +121,30 @@ export function primaryBackup(options: PrimaryBackupOptions): Protocol {
       minInSync: setting.minInSync,
       numbersAtOnce: blockOf(numbersAtOnce),
     },
-    [
-      'clients',
-      'zones',
-      'lagMax',
-      'logMax',
-      'epochMax',
-      'asks',
-      'checksQuorum',
-      'registersDisks',
-      'startId',
-      'recoveryId',
-    ],
-    ['standbys', 'servers'],
+    {
+      fixed: [
+        'replicas',
+        'standbys',
+        'servers',
+        'founder',
+        'coordinator',
+        'mode',
+        'minInSync',
+        'numbersAtOnce',
+      ],
+      changeable: [
+        'clients',
+        'zones',
+        'lagMax',
+        'logMax',
+        'epochMax',
+        'asks',
+        'checksQuorum',
+        'registersDisks',
+        'startId',
+        'recoveryId',
+      ],
+      growing: ['standbys', 'servers'],
+    },
   );
 }

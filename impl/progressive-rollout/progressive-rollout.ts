@@ -1,9 +1,9 @@
 /** Progressive rollout: an orchestrator upgrades hosts in waves, and two flag services control features at run time. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BoardProgram, boardProgram } from './board.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -44,12 +44,15 @@ export function progressiveRollout(options: RolloutOptions): Protocol<RolloutPro
       progressiveRolloutShapes(options),
     ),
   );
-  return withOptions(checked, options, [
-    'clients',
-    'spare',
-    'errorPercentMax',
-    'bakeTicks',
-    'patienceTicks',
-    'checksHealth',
-  ]);
+  return withOptions(checked, options, {
+    fixed: ['orchestrator', 'share', 'switch', 'first', 'waves'],
+    changeable: [
+      'clients',
+      'spare',
+      'errorPercentMax',
+      'bakeTicks',
+      'patienceTicks',
+      'checksHealth',
+    ],
+  });
 }

@@ -1,9 +1,9 @@
 /** A sorted key-value store whose ranges move, split and merge while clients use it. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type MapServiceProgram, mapServiceProgram } from './map-service.ts';
@@ -61,10 +61,12 @@ export function rangePartitioning(options: RangePartitioningOptions): Protocol<S
     },
   };
   const checked = inPieces(validated(protocol, rangePartitioningShapes(options)));
-  return withOptions(checked, { ...options, ranges }, [
-    'clients',
-    'batch',
-    'giveUpAfter',
-    'lookAfter',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, ranges },
+    {
+      fixed: ['service', 'servers', 'ranges'],
+      changeable: ['clients', 'batch', 'giveUpAfter', 'lookAfter'],
+    },
+  );
 }

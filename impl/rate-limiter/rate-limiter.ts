@@ -2,10 +2,10 @@
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type LimiterProgram, limiterProgram } from './limiter.ts';
 import { type LocalProgram, localProgram } from './local.ts';
@@ -42,7 +42,10 @@ export function rateLimiter(setting: Setting): Protocol<RateProgram> {
       'rate.tokens': setting.rate.tokens,
       numbersAtOnce: blockOf(setting.numbersAtOnce),
     },
-    ['rate', 'reportTicks', 'keysMax', 'alone', 'reportsMax'],
+    {
+      fixed: ['store', 'limiters', 'locals', 'share', 'numbersAtOnce', 'rate.tokens'],
+      changeable: ['rate', 'reportTicks', 'keysMax', 'alone', 'reportsMax'],
+    },
   );
 }
 

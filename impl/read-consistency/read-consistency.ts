@@ -1,11 +1,16 @@
 /** A key-value store on Raft that is read at five consistency levels, from its leader and from its followers, configured. */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { embeddedServer } from '../raft/embedded-server.ts';
-import { embeddedOptions, operationRoom, type RaftOptions } from '../raft/options.ts';
+import {
+  embeddedFixed,
+  embeddedOptions,
+  operationRoom,
+  type RaftOptions,
+} from '../raft/options.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import type { Setting } from './message.ts';
 import { migrating } from './migration.ts';
@@ -80,16 +85,23 @@ export function readConsistency(
   const checked = inPieces(
     validated(protocol, readConsistencyShapes(replicas, operationRoom(raft))),
   );
-  return withOptions(checked, { ...all, ...embeddedOptions(options.raft) }, [
-    'clients',
-    'attemptsMax',
-    'retryTicks',
-    'keptMax',
-    'inFlightMax',
-    'epochMax',
-    'raft',
-    'readsMax',
-  ]);
+  return withOptions(
+    checked,
+    { ...all, ...embeddedOptions(options.raft) },
+    {
+      fixed: ['leaseTicks', 'boundTicks', 'sessionsMax', 'replicas', ...embeddedFixed],
+      changeable: [
+        'clients',
+        'attemptsMax',
+        'retryTicks',
+        'keptMax',
+        'inFlightMax',
+        'epochMax',
+        'raft',
+        'readsMax',
+      ],
+    },
+  );
 }
 
 function checkSizes(sizes: object, least: number): void {

@@ -5,8 +5,8 @@
 
 import { type ClientState, retryingClient } from '../lib/client/retrying-client.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { apiServerProgram } from './api-server.ts';
 import { autoscalerProgram } from './autoscaler.ts';
@@ -36,19 +36,22 @@ export function reconciliationLoop(options: LoopOptions): Protocol {
       [[autoscaler], metrics],
     ],
   } satisfies Shapes);
-  return withOptions(checked, settings, [
-    'clients',
-    'eventsMax',
-    'namesMax',
-    'resyncTicks',
-    'requeueTicks',
-    'requeueTicksMax',
-    'retryTicks',
-    'targetUsage',
-    'minReplicas',
-    'maxReplicas',
-    'windowSamples',
-  ]);
+  return withOptions(checked, settings, {
+    fixed: ['api', 'controllers', 'kubelet', 'autoscaler'],
+    changeable: [
+      'clients',
+      'eventsMax',
+      'namesMax',
+      'resyncTicks',
+      'requeueTicks',
+      'requeueTicksMax',
+      'retryTicks',
+      'targetUsage',
+      'minReplicas',
+      'maxReplicas',
+      'windowSamples',
+    ],
+  });
 }
 
 function clientProgram({ api: dest, retryTicks }: LoopSettings) {

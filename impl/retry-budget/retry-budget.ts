@@ -2,9 +2,9 @@
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type FrontProgram, frontProgram } from './front.ts';
@@ -30,15 +30,14 @@ export function retryBudget(setting: Setting): Protocol<RetryBudgetProgram> {
     protocolOf('retry-budget', programs, clients),
     retryBudgetShapes(servers),
   );
-  return withOptions(checked, { ...setting, numbersAtOnce: blockOf(setting.numbersAtOnce) }, [
-    'clients',
-    'fronts',
-    'workTicks',
-    'queueMax',
-    'callsMax',
-    'seed',
-    'hedging',
-  ]);
+  return withOptions(
+    checked,
+    { ...setting, numbersAtOnce: blockOf(setting.numbersAtOnce) },
+    {
+      fixed: ['servers', 'numbersAtOnce'],
+      changeable: ['clients', 'fronts', 'workTicks', 'queueMax', 'callsMax', 'seed', 'hedging'],
+    },
+  );
 }
 
 function checkHedging({ hedging, servers }: Setting): void {

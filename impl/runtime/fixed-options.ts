@@ -37,7 +37,10 @@ export function fixedOptionsOf(sources: OptionSources): FixedOptions {
  * Other recorded names are dropped, because version 0.2.0 recorded every property that a protocol was given, even a secret. The
  * clock's stay, since stored times outlast a start without a clock.
  */
-export function optionsToRecord(recorded: FixedOptions = {}, ours: FixedOptions = {}): FixedOptions {
+export function optionsToRecord(
+  recorded: FixedOptions = {},
+  ours: FixedOptions = {},
+): FixedOptions {
   return { tickMillis: recorded.tickMillis, wallOriginMillis: recorded.wallOriginMillis, ...ours };
 }
 

@@ -120,7 +120,11 @@ function openLocked(
   onClose(() => files.close());
   const writes = (): number => identity.compacted + records.count() + log.syncs;
   // The identity is written last: where it exists, the records and the files must exist too.
-  update({ ...owner, options: optionsToRecord(found?.options, owner.options), timeline: withNewStart(identity.timeline, writes()) });
+  update({
+    ...owner,
+    options: optionsToRecord(found?.options, owner.options),
+    timeline: withNewStart(identity.timeline, writes()),
+  });
   const recognises = (peer: NodeId, disk: string): boolean => {
     const { peerDisks } = identity;
     if (!peerDisks.has(peer)) update({ peerDisks: new Map(peerDisks).set(peer, disk) });

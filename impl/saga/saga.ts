@@ -1,10 +1,10 @@
 /** An agency that books trips, and the companies that sell their parts. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type AgencyProgram, agencyProgram } from './agency.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -36,5 +36,8 @@ export function saga({
     ...clients.map((client) => [client, clientProgram(setting)] as const),
   ]);
   const checked = inPieces(validated(protocolOf('saga', programs, clients), sagaShapes));
-  return withOptions(checked, setting, ['ticks']);
+  return withOptions(checked, setting, {
+    fixed: ['agency', 'companies', 'sagasMax', 'compensation'],
+    changeable: ['ticks'],
+  });
 }

@@ -5,9 +5,9 @@
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { setTimer } from '../lib/effects.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type Setting, ticks } from './message.ts';
 import { type RunnerProgram, runnerProgram } from './runner.ts';
@@ -37,5 +37,8 @@ export function schemaEvolution(options: Options): Protocol<SchemaProgram> {
     },
   };
   const checked = inPieces(validated(protocol, schemaEvolutionShapes(store, servers)));
-  return withOptions(checked, setting, ['retry']);
+  return withOptions(checked, setting, {
+    fixed: ['store', 'runner', 'servers', 'numbersAtOnce'],
+    changeable: ['retry'],
+  });
 }

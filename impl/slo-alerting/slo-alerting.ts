@@ -3,9 +3,9 @@
  * too fast.
  */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type CollectorProgram, collectorProgram } from './collector.ts';
 import { type EngineerProgram, engineerProgram } from './engineer.ts';
@@ -35,5 +35,8 @@ export function sloAlerting(setting: Setting): Protocol<SloAlertingProgram> {
     },
   };
   const checked = inPieces(validated(protocol, sloAlertingShapes(setting)));
-  return withOptions(checked, setting, ['engineers', 'pushTicks']);
+  return withOptions(checked, setting, {
+    fixed: ['hosts', 'services', 'error', 'beatTicks', 'collector'],
+    changeable: ['engineers', 'pushTicks'],
+  });
 }

@@ -2,12 +2,12 @@
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { idleTicksOf } from '../lib/idle-timeout.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { clientProgram } from '../lib/transactions/client.ts';
 import { withIncarnations } from '../lib/transactions/incarnations.ts';
 import { storeName } from '../lib/transactions/message.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { snapshotIsolationShapes } from './shapes.ts';
 import { storeProgram } from './store-program.ts';
@@ -49,10 +49,12 @@ export function snapshotIsolation(options: SnapshotIsolationOptions): Protocol<A
     program: (node: string): AnyProgram => (node === storeName ? store : client),
   };
   const checked = inPieces(validated(protocol, snapshotIsolationShapes(clients)));
-  return withOptions(checked, { ...options, numbersAtOnce }, [
-    'clients',
-    'attemptsMax',
-    'idleTicks',
-    'checksIncarnation',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, numbersAtOnce },
+    {
+      fixed: ['numbersAtOnce'],
+      changeable: ['clients', 'attemptsMax', 'idleTicks', 'checksIncarnation'],
+    },
+  );
 }

@@ -4,10 +4,10 @@
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { andThen } from '../lib/steps.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { GiveUp, Program, Protocol } from '../protocol.ts';
 import { arrive } from './arrival.ts';
 import { call, giveUp, takeIsn } from './calls.ts';
@@ -73,18 +73,25 @@ export function tcp(setting: Setting): Protocol<HostProgram> {
     { name: 'tcp', nodes: hosts, clients: hosts, program: () => program },
     tcpShapes,
   );
-  return withOptions(checked, { ...setting, firstIsn: setting.firstIsn ?? defaultFirstIsn }, [
-    'bufferBytes',
-    'segmentBytes',
-    'queueBytes',
-    'connectionsMax',
-    'timeout',
-    'timeWait',
-    'congestionControl',
-    'initialWindow',
-    'duplicateThreshold',
-    'tickMillis',
-  ]);
+  return withOptions(
+    checked,
+    { ...setting, firstIsn: setting.firstIsn ?? defaultFirstIsn },
+    {
+      fixed: ['hosts', 'isnStep', 'isnBlock', 'firstIsn'],
+      changeable: [
+        'bufferBytes',
+        'segmentBytes',
+        'queueBytes',
+        'connectionsMax',
+        'timeout',
+        'timeWait',
+        'congestionControl',
+        'initialWindow',
+        'duplicateThreshold',
+        'tickMillis',
+      ],
+    },
+  );
 }
 
 function receive(state: Host, arrived: Segment): HostStep | undefined {

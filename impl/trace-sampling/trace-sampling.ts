@@ -2,9 +2,9 @@
 
 import { ringOf } from '../consistent-hashing/ring.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BrokerProgram, brokerProgram } from './broker.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -87,19 +87,26 @@ export function traceSampling(options: TraceSamplingOptions): Protocol<AnyProgra
     throw new RangeError('two nodes have the same name');
   const protocol = { ...protocolOf('trace-sampling', programs, clients), readsClock: true };
   const checked = validated(protocol, traceSamplingShapes(services, collectors));
-  return withOptions(checked, { ...options, ...limits }, [
-    'clients',
-    'headPercent',
-    'tailPercent',
-    'slowTicks',
-    'waitTicks',
-    'callTicks',
-    'resendTicks',
-    'activeMax',
-    'outboxMax',
-    'batchMax',
-    'attemptsMax',
-    'bufferMax',
-    'cacheMax',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, ...limits },
+    {
+      fixed: ['tracesMax', 'spansMax', 'services', 'collectors'],
+      changeable: [
+        'clients',
+        'headPercent',
+        'tailPercent',
+        'slowTicks',
+        'waitTicks',
+        'callTicks',
+        'resendTicks',
+        'activeMax',
+        'outboxMax',
+        'batchMax',
+        'attemptsMax',
+        'bufferMax',
+        'cacheMax',
+      ],
+    },
+  );
 }

@@ -3,8 +3,8 @@
  * client, any number of participants, one transaction. The participants' values can be read by operations of their own.
  */
 
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client-program.ts';
 import { type CoordinatorProgram, coordinatorProgram } from './coordinator-program.ts';
@@ -38,5 +38,8 @@ export function twoPhaseCommit(transaction: Transaction): Protocol<TwoPhaseCommi
     },
   };
   const checked = validated(protocol, twoPhaseCommitShapes(transaction));
-  return withOptions(checked, transaction, ['cooperative']);
+  return withOptions(checked, transaction, {
+    fixed: ['participants', 'coordinator', 'client', 'readers'],
+    changeable: ['cooperative'],
+  });
 }

@@ -2,12 +2,12 @@
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { idleTicksOf } from '../lib/idle-timeout.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { clientProgram } from '../lib/transactions/client.ts';
 import { withIncarnations } from '../lib/transactions/incarnations.ts';
 import { storeName } from '../lib/transactions/message.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { twoPhaseLockingShapes } from './shapes.ts';
 import type { DeadlockHandling, Isolation } from './store.ts';
@@ -54,10 +54,12 @@ export function twoPhaseLocking(options: TwoPhaseLockingOptions): Protocol<AnyPr
     program: (node: string): AnyProgram => (node === storeName ? store : client),
   };
   const checked = inPieces(validated(protocol, twoPhaseLockingShapes(clients)));
-  return withOptions(checked, { ...options, isolation, deadlocks, numbersAtOnce }, [
-    'clients',
-    'attemptsMax',
-    'idleTicks',
-    'checksIncarnation',
-  ]);
+  return withOptions(
+    checked,
+    { ...options, isolation, deadlocks, numbersAtOnce },
+    {
+      fixed: ['numbersAtOnce', 'isolation', 'deadlocks'],
+      changeable: ['clients', 'attemptsMax', 'idleTicks', 'checksIncarnation'],
+    },
+  );
 }

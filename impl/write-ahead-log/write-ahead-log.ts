@@ -5,8 +5,8 @@
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { toUtf8 } from '../lib/codec/utf8.ts';
 import { idleTicksOf } from '../lib/idle-timeout.ts';
+import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import { withOptions } from '../lib/with-options.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { capacity, recordBytesMax } from './log.ts';
@@ -59,7 +59,10 @@ export function writeAheadLog(wal: WalOptions): Protocol<WalProgram> {
   return withOptions(
     checked,
     { ...wal, blockBytes: options.pageBytes, numbersAtOnce: blockOf(wal.numbersAtOnce) },
-    ['clients', 'lsnMax', 'idleTicks'],
+    {
+      fixed: ['pages', 'segments', 'segmentFrames', 'blockBytes', 'numbersAtOnce'],
+      changeable: ['clients', 'lsnMax', 'idleTicks'],
+    },
   );
 }
 

@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
-import { withOptions } from '../../impl/lib/with-options.ts';
+import { withOptions } from '../../impl/lib/option-classes.ts';
 import type { Protocol } from '../../impl/protocol.ts';
 import { raft } from '../../impl/raft/raft.ts';
 import { fixedOptionsOf, optionChanges } from '../../impl/runtime/fixed-options.ts';
@@ -18,7 +18,11 @@ type Options = Partial<NodeOptions>;
 const soon = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 
 const kept = (copies: unknown, batch = 1, spares: readonly string[] = []): Options => ({
-  protocol: withOptions(keeper, { copies, batch, spares }, ['batch'], ['spares']),
+  protocol: withOptions(
+    keeper,
+    { copies, batch, spares },
+    { fixed: ['copies', 'spares'], changeable: ['batch'], growing: ['spares'] },
+  ),
 });
 const store = (options: object): Options => ({
   protocol: raft({ servers: ['a', 'b'], clients: ['c'], ...options }),
@@ -91,6 +95,23 @@ test.each<[string, Options, Options]>([
   await expect(restart(folder, kept(1))).rejects.toThrow('was written with');
 });
 
+test('properties that a protocol does not know are no options', () => {
+  const unknown = { self: 'a', secret: 'sixteen characters' };
+  expect(store(unknown).protocol?.options).toEqual(store({}).protocol?.options);
+  expect(blobs({ port: 7, raft: unknown }).protocol?.options).toEqual(blobs({}).protocol?.options);
+});
+
+test('a secret that version 0.2.0 recorded as an option is removed at the next start', async () => {
+  const folder = temporaryFolder();
+  const options = store({ secret: 'sixteen characters' });
+  const fixed = { ...options.protocol?.options?.fixed, secret: 'sixteen characters' };
+  await restart(folder, { protocol: { ...(options.protocol as Protocol), options: { fixed } } });
+  const identity = () => readFileSync(join(folder, 'node.json'), 'utf8');
+  expect(identity()).toContain('sixteen characters');
+  await restart(folder, options);
+  expect(identity()).not.toContain('sixteen characters');
+});
+
 test('peers with other fixed options refuse each other by name, until the new one is corrected', async () => {
   const a = await startKeeper(temporaryFolder(), kept(2));
   const folder = temporaryFolder();
@@ -123,6 +144,7 @@ test.each(Object.entries(recorded))(
       expect(protocol.options).toBeDefined();
       const ours = fixedOptionsOf({ protocol });
       expect(optionChanges(options, ours, protocol.options?.growing)).toBeUndefined();
+      expect(Object.keys(ours)).toEqual(expect.arrayContaining(Object.keys(options)));
       expect(ours.tickMillis).toBe(options.tickMillis);
     }
   },

@@ -3,9 +3,9 @@
  * lost its disk must not be started again, since this protocol cannot distinguish it from a new one.
  */
 
+import { withOptions } from '../../lib/option-classes.ts';
 import { text, variants } from '../../lib/validation/shape.ts';
 import { type Shapes, validated } from '../../lib/validation/validated.ts';
-import { withOptions } from '../../lib/with-options.ts';
 import type { NodeId, Protocol } from '../../protocol.ts';
 import { acceptorProgram } from './acceptor.ts';
 import { type Propose, proposerProgram } from './proposer.ts';
@@ -39,5 +39,8 @@ export function singleDecreePaxos(options: SingleDecreeOptions): Protocol {
   };
   const shapes = { operations: variants<Propose>({ propose: { value: text() } }) } satisfies Shapes;
   const checked = validated(protocol, shapes);
-  return withOptions(checked, options, ['attemptsMax', 'retryTicks']);
+  return withOptions(checked, options, {
+    fixed: ['acceptors', 'proposers'],
+    changeable: ['attemptsMax', 'retryTicks'],
+  });
 }

@@ -5,7 +5,7 @@ import { defineSettings } from '../../../../harness/conformance/model/define-mod
 import type { Model } from '../../../../harness/conformance/model/model.ts';
 import { variationProblem } from '../../../../harness/conformance/run/stored-variation.ts';
 import { inVariation } from '../../../../harness/conformance/run/variation.ts';
-import { withOptions } from '../../../../impl/lib/with-options.ts';
+import { withOptions } from '../../../../impl/lib/option-classes.ts';
 import type { Effect, Protocol } from '../../../../impl/protocol.ts';
 import { parseRun, textOfRun } from '../../../../scripts/replay/failure-file.ts';
 import { tally } from '../tally.ts';
@@ -37,7 +37,9 @@ function formatted({ format }: Options): Protocol {
 }
 
 function modelWith(changeable: readonly (keyof Options)[]): Model {
-  const protocolFor = (options: Options) => withOptions(formatted(options), options, changeable);
+  const fixed = (['format', 'batch'] as const).filter((name) => !changeable.includes(name));
+  const protocolFor = (options: Options) =>
+    withOptions(formatted(options), options, { fixed, changeable });
   const settings = defineSettings({
     draw: (fc) => fc.record({ format: fc.constantFrom(1, 2), batch: fc.constantFrom(1, 8) }),
     scope: (options) => ({ protocol: protocolFor(options) }),

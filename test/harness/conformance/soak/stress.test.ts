@@ -8,7 +8,7 @@ import {
   stressConditions,
 } from '../../../../harness/conformance/model/stress-scope.ts';
 import { complete, persist, send, setTimer } from '../../../../impl/lib/effects.ts';
-import { withOptions } from '../../../../impl/lib/with-options.ts';
+import { withOptions } from '../../../../impl/lib/option-classes.ts';
 import type { Envelope, Program, Protocol, Time } from '../../../../impl/protocol.ts';
 
 type Message = Envelope & { readonly number: number; readonly key: number };
@@ -75,7 +75,11 @@ function soaked(flaw: Flaw, stress?: Stress) {
       node === server ? serverProgram(flaw, size) : clientProgram(flaw, node, server);
     const nodes = [server, ...clients];
     const protocol = { name: 'store', nodes, clients, program, readsClock: true };
-    return withOptions(protocol, { server, clients, size }, ['size']);
+    return withOptions(
+      protocol,
+      { server, clients, size },
+      { fixed: ['server', 'clients'], changeable: ['size'] },
+    );
   };
   const protocol = build({ server: 's', clients: ['alice', 'bob'], size: 4 });
   const soak = defineSoak({

@@ -45,7 +45,7 @@ export function progressiveRollout(options: RolloutOptions): Protocol<RolloutPro
     ),
   );
   return withOptions(checked, options, {
-    fixed: ['orchestrator', 'share', 'switch', 'first', 'waves'],
+    fixed: ['orchestrator', 'share', 'switch', 'first', 'waves', 'application'],
     changeable: [
       'clients',
       'spare',

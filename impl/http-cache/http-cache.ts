@@ -1,9 +1,12 @@
 /** HTTP caching (RFC 9111, RFC 5861): browsers with private caches, a shared reverse proxy, and the origin. */
 
+import { setTimer } from '../lib/effects.ts';
+import { type FallbackClock, withFallbackClock } from '../lib/fallback-clock.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
-import { type CacheProgram, cacheProgram } from './cache.ts';
+import { type CacheProgram, cacheProgram, tickCache } from './cache.ts';
+import type { Cache } from './cache-state.ts';
 import { ticks, type Written } from './message.ts';
 import { type OriginProgram, originProgram } from './origin.ts';
 import { httpCacheShapes } from './shapes.ts';
@@ -32,6 +35,14 @@ export interface HttpCacheOptions {
 
 const forever = { origin: Number.POSITIVE_INFINITY, caches: Number.POSITIVE_INFINITY };
 
+const countedSeconds = {
+  ticks: ({ now }, timer) => (timer === 'second' ? now + 1 : now) * ticks.second,
+  periodic: { set: setTimer('second', ticks.second), fired: tickCache },
+} satisfies FallbackClock<Cache>;
+
+const cacheOf: typeof cacheProgram = (setting) =>
+  withFallbackClock(cacheProgram(setting), countedSeconds);
+
 /** Throws RangeError, naming the option, if the options cannot work. */
 export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram> {
   const { origin, proxy, clients, capacity, site = [], secondsMax = forever } = options;
@@ -41,10 +52,10 @@ export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram>
       throw new RangeError(`${name} must be a whole number, and at least 1`);
   const setting = { capacity, answersHead, waitTicks: timeoutTicks, secondsMax: secondsMax.caches };
   const ofOrigin = originProgram(site, secondsMax.origin, datesPages);
-  const ofProxy = cacheProgram({ ...setting, upstream: origin, isShared: true });
+  const ofProxy = cacheOf({ ...setting, upstream: origin, isShared: true });
   // The proxy answers within two of its timeouts, perhaps with a stale page. A browser must still be waiting then.
   const waitTicks = proxy === undefined ? timeoutTicks : 2 * timeoutTicks + ticks.second;
-  const ofClient = cacheProgram({
+  const ofClient = cacheOf({
     ...setting,
     upstream: proxy ?? origin,
     isShared: false,

@@ -16,7 +16,14 @@ import { send } from '../lib/effects.ts';
 import type { Output } from '../lib/transactions/client.ts';
 import { sizeOf } from '../lib/validation/shape.ts';
 import type { Effect, GiveUp, Outcome, Program, Step, Time } from '../protocol.ts';
-import { type Body, type Message, type MessageOf, type Row, txOf } from './message.ts';
+import {
+  type Body,
+  clockSetBack,
+  type Message,
+  type MessageOf,
+  type Row,
+  txOf,
+} from './message.ts';
 import type { Settings } from './options.ts';
 import { evaluate, isReadOnly, type Operation, readsByShard } from './plan.ts';
 import { addressed, type Leaders, shardOfKey, shardOfServer, withLeader } from './routing.ts';
@@ -28,6 +35,8 @@ export interface Client extends ClientState<Operation> {
   readonly priority: number;
   /** From `committing` on, only the coordinator knows the outcome. */
   readonly phase: 'reading' | 'committing' | 'aborting';
+  /** A shard has refused to prepare because of its clock, so another attempt would fail too. */
+  readonly hasClockFault: boolean;
   /** Of a read-only transaction, once it is known. */
   readonly timestamp: number | null;
   readonly replies: ReadonlyMap<
@@ -40,7 +49,12 @@ type ClientEffect = Effect<Message, BlockTaken, Output>;
 type ClientStep = Step<Client, ClientEffect>;
 type Request = { readonly shard: number; readonly body: Body };
 
-const fresh = { phase: 'reading', timestamp: null, replies: new Map() } as const;
+const fresh = {
+  phase: 'reading',
+  hasClockFault: false,
+  timestamp: null,
+  replies: new Map(),
+} as const;
 const idle = { ...fresh, attempts: 0, priority: 0 };
 
 export function clientProgram(
@@ -142,11 +156,15 @@ function receive(settings: Settings, before: Client, message: Message): ClientSt
       return receiveRows(settings, { ...(isLeader ? client : before), timestamp }, message);
     }
     case 'Outcome':
-      return message.timestamp === null ? abandon(settings, client, 'aborted') : succeed(client);
+      if (message.timestamp !== null) return succeed(client);
+      return abandon(settings, client, client.hasClockFault ? clockSetBack : 'aborted');
     case 'Refused':
       if (before.phase === 'reading') return abandon(settings, before, message.reason);
       if (before.phase === 'aborting') return undefined;
-      return sendRequest<Client, Message>({ ...before, phase: 'aborting' }, rulesOf(settings));
+      return sendRequest<Client, Message>(
+        { ...before, phase: 'aborting', hasClockFault: message.reason === clockSetBack },
+        rulesOf(settings),
+      );
     default:
       return undefined;
   }
@@ -183,7 +201,8 @@ function abandon(settings: Settings, client: Client, reason: string): ClientStep
   const locked = isReadOnly(operation) ? [] : [...planOf(settings, client).keys()];
   const releases = locked.map((shard) => ({ shard, body }));
   const isFinal =
-    reason === 'too large' || reason === 'given up' || client.attempts >= settings.attemptsMax;
+    ['too large', 'given up', clockSetBack].includes(reason) ||
+    client.attempts >= settings.attemptsMax;
   const next = isFinal ? end(client, { type: 'fail', reason }) : begin(settings, client, operation);
   return sentFirst(messagesOf(settings, client, releases), next);
 }

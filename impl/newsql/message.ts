@@ -23,7 +23,16 @@ export interface Work {
   readonly writes: readonly Row[];
 }
 
-export type RefusalReason = 'wounded' | 'timed out' | 'locks lost' | 'too old' | 'too large';
+export const clockSetBack =
+  'the clock is behind stored timestamps: it was fast, or has been set back';
+
+export type RefusalReason =
+  | 'wounded'
+  | 'timed out'
+  | 'locks lost'
+  | 'too old'
+  | 'too large'
+  | typeof clockSetBack;
 
 export type Body = { readonly tx: Tx } & (
   | { readonly type: 'Read'; readonly priority: number; readonly reads: readonly Range[] }

@@ -6,6 +6,7 @@ import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { propose } from '../raft/embedded-server.ts';
 import { type Lock, only } from '../two-phase-locking/locks.ts';
 import { acquire, prepare, release as unlock } from '../two-phase-locking/wound-wait.ts';
+import { clockFault } from './clock-check.ts';
 import { answerClient, countVote, requestAbort } from './coordinator.ts';
 import {
   type Context,
@@ -18,6 +19,7 @@ import {
 } from './leader.ts';
 import {
   clientOf,
+  clockSetBack,
   type MessageOf,
   numberOf,
   type RefusalReason,
@@ -101,6 +103,9 @@ export function receivePrepare(
   const known = leader.transactions.get(tx);
   if (known !== undefined && known.stage !== 'reading' && known.stage !== 'read') return undefined;
   if (grant !== null && grant !== known?.grant) return refuse(leader, tx, 'locks lost');
+  const fault = clockFault(context, leader, 'write');
+  if (fault !== undefined)
+    return fault === 'certain' ? refuse(leader, tx, clockSetBack) : undefined;
   const change = { stage: 'writing', work, wanted: writeLocks(work) } as const;
   return quietly(withChange(admit(context, leader, tx), tx, change));
 }

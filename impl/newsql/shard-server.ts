@@ -10,6 +10,7 @@ import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId } from '../protocol.ts';
 import type { Host, RaftEvent, Replica } from '../raft/embedded-server.ts';
 import { noLocks } from '../two-phase-locking/locks.ts';
+import { clockFault } from './clock-check.ts';
 import {
   announce,
   commit,
@@ -71,6 +72,7 @@ export function shardHost(settings: Settings, shard: number): ShardHost {
       const context = contextOf(replica);
       if (leader !== null) return withFollowUps(context, receive(context, leader, message));
       if (message.type !== 'SnapshotRead') return undefined;
+      if (clockFault(context, null, 'read') !== undefined) return undefined;
       const answer = snapshotRead(context, { self: replica.self, isLeader: false }, message);
       return answer && { state: null, effects: [answer] };
     },

@@ -7,7 +7,7 @@ import type { NodeId } from '../protocol.ts';
 import type { EmbeddedMachine } from '../raft/embedded-server.ts';
 import type { Store } from '../raft/state-machine.ts';
 import { clientOf, numberOf, type Tx, type Work } from './message.ts';
-import { installed, isRowName, noVersions, type Versions } from './versions.ts';
+import { installed, isRowName, noVersions, type Versions, versionsOf } from './versions.ts';
 
 export type Command =
   | { readonly type: 'prepare'; readonly tx: Tx; readonly work: Work }
@@ -175,7 +175,7 @@ function decode(store: Store): ShardState {
     );
   const { closed, horizon } = store.get('timestamps');
   return {
-    versions: { chains: sortedMap(entries.filter(([key]) => isRowName(key))), horizon },
+    versions: versionsOf(sortedMap(entries.filter(([key]) => isRowName(key))), horizon),
     closed,
     prepared: table('prepared'),
     committed: table('committed'),

@@ -7,6 +7,7 @@ import type { Send } from '../lib/effects.ts';
 import { isIn, type Range } from '../lib/transactions/keys.ts';
 import type { NodeId } from '../protocol.ts';
 import { propose } from '../raft/embedded-server.ts';
+import { clockFault } from './clock-check.ts';
 import {
   type Context,
   inTurn,
@@ -15,7 +16,7 @@ import {
   toClient,
   trueTime,
 } from './leader.ts';
-import { type Message, type MessageOf, numberOf } from './message.ts';
+import { clockSetBack, type Message, type MessageOf, numberOf } from './message.ts';
 import type { ShardState } from './shard-state.ts';
 import { rowsAt } from './versions.ts';
 
@@ -75,9 +76,13 @@ export function serveWaitingReads(context: Context, leader: Leader): LeaderStep 
 
 function serve(context: Context, leader: Leader, waiting: Request): LeaderStep | undefined {
   const timestamp = waiting.timestamp ?? readTimestamp(context, leader, waiting);
-  if (timestamp === null) return undefined;
+  const fault = clockFault(context, leader, 'read');
+  if (timestamp === null || fault === 'suspected') return undefined;
   const request = { ...waiting, timestamp };
-  const answer = snapshotRead(context, { self: leader.self, isLeader: true }, request);
+  const answer =
+    fault === 'certain'
+      ? toClient(leader.self, { type: 'Refused', tx: request.tx, reason: clockSetBack })
+      : snapshotRead(context, { self: leader.self, isLeader: true }, request);
   if (answer !== undefined) {
     const waitingReads = without(leader.waitingReads, request.source);
     return { state: { ...leader, waitingReads }, effects: [answer] };

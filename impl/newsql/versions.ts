@@ -10,9 +10,17 @@ export interface Versions {
   readonly chains: Chains;
   /** Snapshots before this timestamp can no longer be read. */
   readonly horizon: number;
+  /** The highest timestamp of any version. */
+  readonly newest: number;
 }
 
-export const noVersions: Versions = { chains: new Map(), horizon: 0 };
+export const noVersions: Versions = { chains: new Map(), horizon: 0, newest: 0 };
+
+export function versionsOf(chains: Chains, horizon: number): Versions {
+  let newest = 0;
+  for (const chain of chains.values()) for (const { ts } of chain) newest = Math.max(newest, ts);
+  return { chains, horizon, newest };
+}
 
 /** The prefix keeps rows apart from the other entries of a Raft snapshot. */
 const rowName = (key: Key): string => `/${key}`;
@@ -24,14 +32,15 @@ export function installed(
   { writes, timestamp }: { readonly writes: readonly Row[]; readonly timestamp: number },
   versionsMax: number,
 ): Versions {
-  let { chains, horizon } = versions;
+  let { chains, horizon, newest } = versions;
   for (const [key, value] of writes) {
     const chain = [...(chains.get(rowName(key)) ?? []), { ts: timestamp, out: 0, value }];
     const oldestKept = chain.length > versionsMax ? chain.at(-versionsMax) : undefined;
     horizon = Math.max(horizon, oldestKept?.ts ?? 0);
+    newest = Math.max(newest, timestamp);
     chains = withEntry(chains, rowName(key), retained(chain, horizon));
   }
-  return { chains, horizon };
+  return { chains, horizon, newest };
 }
 
 /** The rows of these ranges in the snapshot at `timestamp`. Undefined if they are larger than `bytesMax`. */

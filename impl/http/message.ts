@@ -34,7 +34,7 @@ export interface Resource {
   /** The number of changes, which is the ETag. A deleted resource keeps it, so that an old ETag never matches again. */
   readonly version: number;
   readonly texts: readonly string[];
-  /** The time of the last change, in seconds since 1970. Absent if the server had no clock. */
+  /** The time of the last change, in seconds since 1970. It never goes back. Absent if the server had no clock. */
   readonly modified?: number;
   readonly isDeleted?: true;
 }

@@ -4,6 +4,7 @@
  * its own kind of resource. Ranges (step 5) are not served by the origin.
  */
 import { matchesStrongly, matchesWeakly } from '../lib/http-fields/entity-tags.ts';
+import { listOf } from '../lib/http-fields/fields.ts';
 import { parseDate } from '../lib/http-fields/http-date.ts';
 
 /** A request's method, and the values of its conditional header fields. */
@@ -78,9 +79,9 @@ export function isKnownToClient(request: ConditionalRequest, current: Validators
   return isRead(method) && secondsAfter(ifModifiedSince, current) <= 0;
 }
 
-/** A date that is ignored protects nothing, so it does not make a write conditional. */
+/** An empty `If-None-Match` or a date that is ignored protects nothing, so it does not make a write conditional. */
 function isConditional(request: ConditionalRequest, current: Validators | undefined): boolean {
   const { ifMatch, ifNoneMatch, ifUnmodifiedSince } = request;
-  if (ifMatch !== undefined || ifNoneMatch !== undefined) return true;
+  if (ifMatch !== undefined || listOf(ifNoneMatch).length > 0) return true;
   return !Number.isNaN(secondsAfter(ifUnmodifiedSince, current));
 }

@@ -30,23 +30,28 @@ export function respond(resources: Resources, request: Request, context: Context
   const stored = resources.get(request.path);
   const { version = 0, texts = [], modified } = stored ?? {};
   const exists = stored === undefined ? !hasLifecycle : !stored.isDeleted;
-  const current = {
+  const validators = (date: number | undefined): Pick<Response, 'etag' | 'lastModified'> => ({
     etag: `"${version}"`,
-    // Last-Modified must not be in the future, even if the clock was set back (RFC 9110, section 8.8.2.1).
-    ...(modified !== undefined && {
-      lastModified: formatDate(Math.min(modified, seconds ?? modified)),
-    }),
-  };
+    ...(date !== undefined && { lastModified: formatDate(date) }),
+  });
+  // Last-Modified must not be in the future, even if the clock was set back (RFC 9110, section 8.8.2.1).
+  const shown = validators(modified && Math.min(modified, seconds ?? modified));
   return serveRequest<Handled>(request, {
     methods: hasLifecycle ? [...methods, 'DELETE'] : methods,
-    current: exists ? current : undefined,
+    current: exists ? validators(modified) : undefined,
     requiresPrecondition: true,
     read: (status, hasContent) => ({
-      response: { status, ...current, ...(hasContent && { body: texts }) },
+      response: { status, ...shown, ...(hasContent && { body: texts }) },
     }),
-    write: () => changeOf(request, { version: version + 1, exists, seconds }),
+    write: () =>
+      changeOf(request, { version: version + 1, exists, seconds: nextDate(modified, seconds) }),
     refuse: (status) => ({ response: { status } }),
   });
+}
+
+/** A client may hold the last date, so a change gets a later one even if the clock was set back. */
+function nextDate(modified = 0, seconds: number | undefined): number | undefined {
+  return seconds !== undefined && seconds < modified ? modified + 1 : seconds;
 }
 
 interface Write extends Pick<Context, 'seconds'> {
@@ -55,13 +60,17 @@ interface Write extends Pick<Context, 'seconds'> {
 }
 
 function changeOf({ method, path, body }: Request, { version, exists, seconds }: Write): Handled {
+  const date = seconds !== undefined && { modified: seconds };
   if (method === 'DELETE')
-    return { change: { path, version, texts: [], isDeleted: true }, response: { status: 204 } };
+    return {
+      change: { path, version, texts: [], isDeleted: true, ...date },
+      response: { status: 204 },
+    };
   const change: Change = {
     path,
     version,
     texts: [body as string],
-    ...(seconds !== undefined && { modified: seconds }),
+    ...date,
     ...(method === 'POST' && { isAppend: true }),
   };
   return { change, response: { status: exists ? 200 : 201, etag: `"${version}"` } };

@@ -58,13 +58,13 @@ function handle(request: HttpRequest): ReturnType<HttpRoute['handle']> {
     ...((method === 'POST' || method === 'PUT') && { body: text }),
     ...Object.fromEntries(given),
   };
-  return { operation, ok: responseOf };
+  // RFC 9110, section 9.3.4: the text of a PUT is stored as a list, so a validator would not describe what the client has.
+  const ok = method === 'PUT' ? ({ status }: Response) => responseOf({ status }) : responseOf;
+  return { operation, ok };
 }
 
-const written = {
-  200: { description: 'The change is durable', headers },
-  201: { description: 'The resource was created', headers },
-};
+const changed = { description: 'The change is durable' };
+const created = { description: 'The resource was created' };
 const ifMatch = { name: 'If-Match', in: 'header', example: '*' } as const;
 
 const routes: readonly HttpRoute[] = [
@@ -74,7 +74,7 @@ const routes: readonly HttpRoute[] = [
     summary: 'Append a text',
     parameters: [name],
     body,
-    responses: { ...written, ...refusals(412) },
+    responses: { 200: { ...changed, headers }, 201: { ...created, headers }, ...refusals(412) },
     handle,
   },
   {
@@ -99,7 +99,7 @@ const routes: readonly HttpRoute[] = [
     summary: 'Replace all texts with one. Use If-None-Match: * to create a resource',
     parameters: [name, ifMatch],
     body,
-    responses: { ...written, ...refusals(412, 428) },
+    responses: { 200: changed, 201: created, ...refusals(412, 428) },
     handle,
   },
   {

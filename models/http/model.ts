@@ -40,7 +40,7 @@ export const model = defineModel({
     'RFC 9112, HTTP/1.1, sections 6, 9 and 11.2',
     'RFC 9113, HTTP/2, section 6.8',
   ],
-  revisions: [timeoutTimerRenamed],
+  revisions: [timeoutTimerRenamed, { change: 'the date of a resource never goes back' }],
   recorded,
   configs: [
     'MCHttpConnection.cfg',

@@ -58,15 +58,16 @@ function followsRfc(step: NodeStep<Server>): boolean | string {
   const now = secondTicks && Math.max(0, Math.floor((wall as number) / secondTicks));
   const modified = old?.modified === undefined ? undefined : Math.min(old.modified, now ?? 0);
   const isModifiedAfter = (date = '') =>
-    modified === undefined || Number.isNaN(Date.parse(date))
+    old?.modified === undefined || Number.isNaN(Date.parse(date))
       ? undefined
-      : modified * 1000 > Date.parse(date);
+      : old.modified * 1000 > Date.parse(date);
   const before = registerOf(old, hasLifecycle);
   const { state, output } = perform(before, work.request, { hasLifecycle, isModifiedAfter });
   if (!sameData(registerOf(next, hasLifecycle), state))
     return `the resource must become ${JSON.stringify(state)}`;
 
-  const stamp = state.texts === null ? undefined : now;
+  const last = old?.modified ?? 0;
+  const stamp = now === undefined || now >= last ? now : last + 1;
   if (next?.modified !== (state === before ? old?.modified : stamp))
     return `the resource is dated ${next?.modified} at second ${now}`;
   const isDated = state === before && output.status < 400 && modified !== undefined;

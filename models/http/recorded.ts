@@ -8,7 +8,7 @@ export const recorded = {
     "MCRequestFraming.cfg": [902, 1191, 5],
     "MCRequestFramingStrictOrigin.cfg": [4327, 5761, 5],
     "MCHttpConnectionLiveness.cfg": [294, 1751, 11],
-    "MCPreconditions.cfg": [16, 19320, 6],
+    "MCPreconditions.cfg": [20, 24158, 6],
   },
   costs: {
     "messagesPerOperation": 2.48,

@@ -32,7 +32,7 @@ function refusalOf(state: Register, request: Request, context: Context): number 
   const isModified =
     state.texts === null ? undefined : context.isModifiedAfter(request.ifUnmodifiedSince);
   if (ifMatch === undefined ? isModified === true : !lists(ifMatch, etag)) return 412;
-  if (ifNoneMatch !== undefined) {
+  if (ifNoneMatch !== undefined && (isRead(request) || /[^\s,]/.test(ifNoneMatch))) {
     if (!lists(ifNoneMatch, etag, `W/${etag}`)) return undefined;
     return isRead(request) ? 304 : 412;
   }

@@ -15,8 +15,8 @@ MatchesAsText(tags) == exists /\ tags = {Current}
 MatchesWeakToo(tags) == MatchesWeakly(tags)
 
 \* If-Modified-Since takes precedence over If-None-Match.
-IsKnownDateFirst(r, now) ==
-    IF r.ifModifiedSince # NoDate THEN IsKnownByDate(r, now)
+IsKnownDateFirst(r) ==
+    IF r.ifModifiedSince # NoDate THEN IsKnownByDate(r)
     ELSE MatchesWeakly(r.ifNoneMatch)
 
 ============================================================================

@@ -54,30 +54,31 @@ MatchesWeakly(tags) ==
 \* A date is ignored unless the resource has one too.
 Counts(date) == exists /\ date # NoDate /\ modified # NoDate
 
-\* Last-Modified is never in the future, even if the clock was set back.
-ModifiedAfter(date, now) == modified > date /\ now > date
+\* A client may hold the last date, so a change gets a later one even if the
+\* clock was set back.
+NextDate(now) == IF now # NoDate /\ now < modified THEN modified + 1 ELSE now
 
-IsUnchanged(r, now) ==
+IsUnchanged(r) ==
     IF r.ifMatch # {} THEN MatchesStrongly(r.ifMatch)
-    ELSE Counts(r.ifUnmodifiedSince) => ~ModifiedAfter(r.ifUnmodifiedSince, now)
+    ELSE Counts(r.ifUnmodifiedSince) => modified <= r.ifUnmodifiedSince
 
-IsKnownByDate(r, now) ==
+IsKnownByDate(r) ==
     /\ r.method = "GET"
     /\ Counts(r.ifModifiedSince)
-    /\ ~ModifiedAfter(r.ifModifiedSince, now)
+    /\ modified <= r.ifModifiedSince
 
-IsKnown(r, now) ==
+IsKnown(r) ==
     IF r.ifNoneMatch # {} THEN MatchesWeakly(r.ifNoneMatch)
-    ELSE IsKnownByDate(r, now)
+    ELSE IsKnownByDate(r)
 
 IsConditional(r) ==
     r.ifMatch # {} \/ r.ifNoneMatch # {} \/ Counts(r.ifUnmodifiedSince)
 
 \* GET stands for HEAD too, and 200 for 201 and 204.
-Status(r, now) ==
+Status(r) ==
     IF ~exists /\ r.method \in {"GET", "DELETE"} THEN 404
-    ELSE IF ~IsUnchanged(r, now) THEN 412
-    ELSE IF IsKnown(r, now) THEN (IF r.method = "GET" THEN 304 ELSE 412)
+    ELSE IF ~IsUnchanged(r) THEN 412
+    ELSE IF IsKnown(r) THEN (IF r.method = "GET" THEN 304 ELSE 412)
     ELSE IF r.method \in {"PUT", "DELETE"} /\ ~IsConditional(r) THEN 428
     ELSE 200
 
@@ -87,11 +88,11 @@ Start == running < WorkMax /\ running' = running + 1 /\ UNCHANGED resource
 \* The preconditions are evaluated in the same step as the change.
 Handle(r, now, status) ==
     /\ running > 0 /\ running' = running - 1
-    /\ status = Status(r, now)
+    /\ status = Status(r)
     /\ IF status # 200 \/ r.method = "GET" THEN UNCHANGED resource
        ELSE /\ version < MaxVersion /\ version' = version + 1
             /\ exists' = (r.method # "DELETE")
-            /\ modified' = IF exists' THEN now ELSE NoDate
+            /\ NextDate(now) <= MaxDate /\ modified' = NextDate(now)
 
 \* A handler ends without a change, and its client has gone.
 Drop == running > 0 /\ running' = running - 1 /\ UNCHANGED resource
@@ -110,21 +111,21 @@ Current == <<"strong", version>>
 
 \* With If-Match, a request succeeds only in a state that its client has named.
 MatchProtectsInv ==
-    \A r \in Request, now \in Date :
-        r.ifMatch # {} /\ Status(r, now) = 200 =>
+    \A r \in Request :
+        r.ifMatch # {} /\ Status(r) = 200 =>
             exists /\ (Any \in r.ifMatch \/ Current \in r.ifMatch)
 
 \* A write that names the current state succeeds, whatever else If-Match lists,
 \* and whatever its dates are.
 MatchSufficesInv ==
-    \A r \in Request, now \in Date :
+    \A r \in Request :
         (/\ exists /\ r.method # "GET" /\ r.ifNoneMatch = {}
-         /\ Any \in r.ifMatch \/ Current \in r.ifMatch) => Status(r, now) = 200
+         /\ Any \in r.ifMatch \/ Current \in r.ifMatch) => Status(r) = 200
 
 \* A client that lists its copies is never told to keep an old one.
 NotModifiedIsTrueInv ==
-    \A r \in Request, now \in Date :
-        r.ifNoneMatch # {} /\ Status(r, now) = 304 =>
+    \A r \in Request :
+        r.ifNoneMatch # {} /\ Status(r) = 304 =>
             \E tag \in r.ifNoneMatch : tag = Any \/ tag[2] = version
 
 ============================================================================

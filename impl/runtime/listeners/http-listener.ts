@@ -26,7 +26,14 @@ import {
 import { Pipeline } from './http-pipeline.ts';
 import { findRoute } from './http-routes.ts';
 import { problemMediaType, withDescription } from './openapi.ts';
-import { bind, type Failure, responseTo, type Service, type ServiceOptions } from './service.ts';
+import {
+  bind,
+  connectionsMax,
+  type Failure,
+  responseTo,
+  type Service,
+  type ServiceOptions,
+} from './service.ts';
 
 export interface HttpOptions extends ServiceOptions {
   /** The title of the OpenAPI description. */
@@ -38,6 +45,13 @@ export interface HttpOptions extends ServiceOptions {
 
 /** A connection without any traffic is closed after this time, which is longer than an operation may take. */
 const silenceMillis = 60_000;
+
+/** Connections beyond `connectionsMax` get a 503, and those beyond this limit are closed at once. */
+const acceptedMax = 4_096;
+
+/** RFC 3986, section 3.2.2: an IP literal or a registered name, which may be empty, and an optional port. */
+const hostPattern = /^(\[[\w.:~!$&'()*+,;=%-]+\]|([\w.~!$&'()*+,;=-]|%[\da-f]{2})*)(:\d*)?$/i;
+const requestLinePattern = /^[\w!#$%&'*+.^`|~-]+ \S+ HTTP\/1\.\d\r\n/;
 
 const failureStatus = { invalid: 400, busy: 503, fail: 503, info: 504 } as const;
 
@@ -53,9 +67,11 @@ export function listenHttp(adapter: HttpAdapter, options: HttpOptions): Promise<
     keepAliveTimeout: 5_000,
   };
   const pipelines = new WeakMap<Duplex, Pipeline>();
+  const served = new Set<Duplex>();
   let waiting = 0;
   const serve = (message: IncomingMessage, out: ServerResponse): void =>
     pipelines.get(message.socket)?.add(out, async (turn) => {
+      if (!served.has(message.socket)) return refuseConnection(message, out);
       try {
         const read = await readRequest(message, routes, options.tickMillis);
         if (read === 'incomplete') return;
@@ -72,24 +88,45 @@ export function listenHttp(adapter: HttpAdapter, options: HttpOptions): Promise<
       }
     });
   const server = createServer({ ...limits, requireHostHeader: false }, serve);
-  server.on('connection', (socket) => pipelines.set(socket, new Pipeline()));
+  server.on('connection', (socket) => {
+    pipelines.set(socket, new Pipeline());
+    if (served.size < connectionsMax) served.add(socket.once('close', () => served.delete(socket)));
+  });
   server.on('checkExpectation', (_, out) =>
     send(out, { status: 417, problem: 'the only supported expectation is 100-continue' }),
   );
-  server.on('clientError', (error, socket) => {
-    // Otherwise the end of the input would close the connection before the error is sent.
-    socket.pause();
-    pipelines.get(socket)?.fail((isAnswered) => {
-      if (isAnswered || !socket.writable) socket.destroy();
-      else socket.end(rawResponse(parseProblem(error, receiveMillis)), () => socket.destroy());
-    });
+  server.on('clientError', (error, socket) =>
+    endWith(socket, pipelines.get(socket), parseProblem(error, receiveMillis)),
+  );
+  server.on('connect', (_, socket) => {
+    // node:http has removed its own listeners from this socket.
+    socket.on('error', () => {}).on('timeout', () => socket.destroy());
+    endWith(socket, pipelines.get(socket), { status: 501, problem: 'CONNECT is not supported' });
   });
   // A client may close its sending side, and still wait for its responses (RFC 9112, section 9.6).
   Object.assign(server, { httpAllowHalfOpen: true });
+  server.maxConnections = acceptedMax;
   server.timeout = silenceMillis;
   // By default, fields beyond a count are dropped silently. The size limit bounds them.
   server.maxHeadersCount = 0;
   return bind(server, address, onWarning);
+}
+
+/** The body is read first: closing a connection with unread bytes resets it, and the client would lose the response. */
+function refuseConnection(message: IncomingMessage, out: ServerResponse): void {
+  out.shouldKeepAlive = false;
+  const problem = `${connectionsMax} connections are open`;
+  message.resume().once('end', () => send(out, { status: 503, problem }));
+}
+
+/** Sends the last response of a connection, after those to its earlier requests. */
+function endWith(socket: Duplex, pipeline: Pipeline | undefined, response: HttpResponse): void {
+  // Otherwise the end of the input would close the connection before the error is sent.
+  socket.pause();
+  pipeline?.fail((isAnswered) => {
+    if (isAnswered || !socket.writable) socket.destroy();
+    else socket.end(rawResponse(response), () => socket.destroy());
+  });
 }
 
 interface RoutedRequest {
@@ -140,15 +177,28 @@ function headerProblem({
   const { host = [], 'transfer-encoding': codings } = headersDistinct;
   if (host.length > 1 || (host.length === 0 && httpVersion !== '1.0'))
     return { status: 400, problem: 'a request must have exactly one Host field' };
+  if (!hostPattern.test(host[0] ?? ''))
+    return { status: 400, problem: 'the Host field must be a host with an optional port' };
   if (codings !== undefined && codings.join().toLowerCase() !== 'chunked')
     return { status: 501, problem: 'the only supported transfer coding is chunked' };
   return undefined;
 }
 
-function parseProblem(
-  { code, message }: NodeJS.ErrnoException,
-  receiveMillis: number,
-): HttpResponse {
+interface ParseError extends NodeJS.ErrnoException {
+  readonly rawPacket?: Buffer;
+  readonly bytesParsed?: number;
+}
+
+/** node:http knows a fixed list of methods, and gives the same error for another one as for text that is not HTTP. */
+function isUnknownMethod({ code, rawPacket, bytesParsed = 0 }: ParseError): boolean {
+  if (code !== 'HPE_INVALID_METHOD' || rawPacket === undefined) return false;
+  const start = rawPacket.subarray(0, bytesParsed).lastIndexOf('\n') + 1;
+  return requestLinePattern.test(rawPacket.toString('latin1', start));
+}
+
+function parseProblem(error: ParseError, receiveMillis: number): HttpResponse {
+  const { code, message } = error;
+  if (isUnknownMethod(error)) return { status: 501, problem: 'the method is not supported' };
   if (code === 'ERR_HTTP_REQUEST_TIMEOUT')
     return { status: 408, problem: `a request must arrive within ${receiveMillis / 1000} seconds` };
   if (code === 'HPE_HEADER_OVERFLOW')
@@ -156,7 +206,7 @@ function parseProblem(
   return { status: code === 'HPE_CHUNK_EXTENSIONS_OVERFLOW' ? 413 : 400, problem: message };
 }
 
-/** The last response of a connection, for a request that node:http could not parse. */
+/** For a request that has no `ServerResponse`. */
 function rawResponse(response: HttpResponse): Buffer {
   const [content, mediaType] = contentOf(response);
   const head = [

@@ -17,8 +17,8 @@ export interface Service {
   close(): void;
 }
 
-/** The limit of open TCP connections. Further ones are closed at once. */
-const connectionsMax = 256;
+/** The limit of TCP connections that are served. */
+export const connectionsMax = 256;
 
 export type Failure = Exclude<CallResult, { readonly type: 'ok' }>;
 
@@ -35,14 +35,14 @@ export async function responseTo<Response extends object>(
   return (isOutcome ? handled.otherwise?.(result) : undefined) ?? failed(result);
 }
 
-/** Binds a TCP server. Rejects with the system's error. Closing it also ends its connections. */
+/** Binds a TCP server. Rejects with the system's error. Closing it also ends its connections. Its default limit is `connectionsMax`. */
 export function bind(
   server: Server,
   address: Address,
   onWarning: (text: string) => void,
 ): Promise<Service> {
   const sockets = new Set<Socket>();
-  server.maxConnections = connectionsMax;
+  server.maxConnections ??= connectionsMax;
   server.on('connection', (socket) => {
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));

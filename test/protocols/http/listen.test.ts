@@ -15,7 +15,7 @@ test.skipIf(isMissing('curl'))('the printed curl commands append, read and repla
   for (const words of served.examples) outputs.push(await outputOf(words));
   expect(outputs[0]).toMatch(/^HTTP\/1.1 201 Created\r\nETag: "1"/);
   expect(outputs[1]).toMatch(/\r\n\r\n\["milk"\]\n$/);
-  expect(outputs[2]).toMatch(/^HTTP\/1.1 200 OK\r\nETag: "2"/);
+  expect(outputs[2]).toMatch(/^HTTP\/1.1 200 OK\r\n/);
   expect(JSON.parse(outputs[3] as string)).toMatchObject({ openapi: '3.1.0' });
 });
 
@@ -71,6 +71,15 @@ test('concurrent requests are handled at the same time, and each is applied once
   expect(new Set((await all).map(({ headers }) => headers.get('etag'))).size).toBe(40);
   const stored = (await (await request('/resources/many')).json()) as string[];
   expect(stored.toSorted()).toEqual(texts.toSorted());
+});
+
+test('a PUT gets no validator for its transformed text, and an empty If-None-Match is no precondition', async () => {
+  const put = (field: string, body: string) =>
+    request('/resources/drink', { method: 'PUT', headers: { 'If-None-Match': field }, body });
+  const { status, headers } = await put('*', 'tea');
+  expect([status, headers.get('etag'), headers.get('last-modified')]).toEqual([201, null, null]);
+  for (const empty of ['', ', ,']) expect((await put(empty, 'milk')).status).toBe(428);
+  expect(await (await request('/resources/drink')).json()).toEqual(['tea']);
 });
 
 test('a partial PUT is refused, and changes nothing', async () => {

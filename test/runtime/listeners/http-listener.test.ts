@@ -95,6 +95,11 @@ test.each([
   ['text that is not HTTP', 'hello\r\n\r\n', /^HTTP\/1.1 400/],
   ['no Host', 'GET /header HTTP/1.1\r\n\r\n', /^HTTP\/1.1 400/],
   ['no Host in HTTP/1.0', 'GET /header HTTP/1.0\r\n\r\n', /^HTTP\/1.1 200/],
+  ['a malformed Host', 'GET /header HTTP/1.1\r\nHost: a b/c\r\n\r\n', /^HTTP\/1.1 400/],
+  ['an IPv6 Host', 'GET /header HTTP/1.1\r\nHost: [::1]:80\r\n\r\n', /^HTTP\/1.1 200/],
+  ['an unknown method', `FOO /header ${end}\r\n`, /^HTTP\/1.1 501/],
+  ['a method that begins like a known one', `GETS /header ${end}\r\n`, /^HTTP\/1.1 501/],
+  ['CONNECT', `CONNECT a:80 ${end}\r\n`, /^HTTP\/1.1 501/],
   ['two Hosts', `GET /header ${end}Host: b\r\n\r\n`, /^HTTP\/1.1 400/],
   [
     'another transfer coding',
@@ -138,14 +143,16 @@ test('a request that does not arrive in time gets 408', async () => {
   impatient.close();
 });
 
-test('the connection after the 256th is closed', async () => {
+test('the connection after the 256th gets a 503, and is closed', async () => {
   const own = await start(30_000);
   for (let count = 0; count < 256; count++)
     await once(
       connect(own.address).on('error', () => {}),
       'connect',
     );
-  await once(connect(own.address).resume(), 'close');
+  const socket = connect(own.address);
+  socket.write(`POST /size ${end}Content-Length: 200000\r\n\r\n${'x'.repeat(200_000)}`);
+  expect(await textOf(socket)).toMatch(/^HTTP\/1.1 503.*256 connections are open/s);
   own.close();
 });
 
@@ -193,6 +200,13 @@ test('only safe requests of a connection run in parallel, and a half-closed clie
   expect(log).toMatch(/^\+a -a \+b -b \+c \+d -[cd] -[cd] \+e -e$/);
   expect(statuses).toBe('204 204 204 204 204');
 });
+
+test.each(['FOO /b', 'CONNECT a:80'])(
+  'the 501 for %s follows an earlier response',
+  async (line) => {
+    expect(await pipelined('POST /a', line)).toEqual({ log: '+a -a', statuses: '204 501' });
+  },
+);
 
 test.each(['hello\r\n\r\n', `POST /b ${end}Content-Length: 2\r\n\r\nx`])(
   'the error for %j follows the response to an earlier write',

@@ -27,6 +27,7 @@ function unpacked(format: string, name: string): { fixture: Fixture; folder: str
 describe.each([
   ['unversioned', 35],
   ['format-1', 54],
+  ['version-0.2', 54],
 ])('a folder of the format %s', (format, count) => {
   const names = readdirSync(join(recorded, format)).map((file) => basename(file, '.json'));
 
@@ -82,7 +83,7 @@ test.runIf(isWhole)('a cluster that has gained nodes serves the data of its old 
   expect(await cluster.end()).toBe(0);
 });
 
-test.each(['unversioned', 'format-1'])(
+test.each(['unversioned', 'format-1', 'version-0.2'])(
   'a Raft folder of the format %s takes no further servers',
   async (format) => {
     const { folder: data } = unpacked(format, 'raft');

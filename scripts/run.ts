@@ -41,9 +41,8 @@ import {
   neverCrashes,
   protocolToRun,
   statusLine,
-  toleratesOldBackups,
 } from './cluster/run-scope.ts';
-import { lostNodes, refuseOlderCopies, refuseOtherOptions, storedNodes } from './cluster/stored-nodes.ts';
+import { checkStoredNodes } from './cluster/stored-nodes.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, plain, print } from './command/output.ts';
@@ -87,10 +86,7 @@ async function runCluster(
   const isNew = !before || !hasListened(folder);
   const listening = address && { secret: secretIn(folder), origin: options.origin };
   const protocol = protocolToServe(model, { servers, tickMillis, listening });
-  const stored = storedNodes(folder, use.here ?? use.nodes);
-  refuseOtherOptions(folder, stored, { protocol, tickMillis });
-  const lost = lostNodes(model, stored, places === undefined);
-  if (!toleratesOldBackups(model, places === undefined)) refuseOlderCopies(folder, protocol.nodes);
+  const lost = checkStoredNodes(folder, model, { ...use, protocol, tickMillis });
   for (const [node, why] of lost) log(node, `stopped: ${why}; it stays down`);
   // The listener's clients come and go, and servers may be added. `takeFolder` has compared the nodes with the folder's list.
   const mayDiffer = model.run?.listen !== undefined || (protocol.options?.growing ?? []).length > 0;

@@ -1,8 +1,10 @@
 /**
  * A disk with injectable failures: the next sync returns EIO, and the file's writes since the last
  * sync are lost, as when a kernel drops pages that it could not write. All other calls go to the
- * real disk.
+ * real disk, and so do those of the runtime's checksums, whose failure the protocol would not see.
  */
+import { basename } from 'node:path';
+import { checksumFileName } from '../../impl/runtime/checksum-log.ts';
 import { type FileCalls, systemCalls, writeAll } from '../../impl/runtime/file-calls.ts';
 
 /** The contents of a file range before a write. */
@@ -10,6 +12,13 @@ interface Before {
   readonly size: number;
   readonly offset: number;
   readonly bytes: Buffer;
+}
+
+function contentsOf(file: number, offset: number, length: number): Before {
+  const { size } = systemCalls.fstatSync(file);
+  const bytes = Buffer.alloc(Math.max(0, Math.min(size - offset, length)));
+  systemCalls.readSync(file, bytes, 0, bytes.length, offset);
+  return { size, offset, bytes };
 }
 
 export interface FaultyDisk {
@@ -21,12 +30,10 @@ export interface FaultyDisk {
 export function faultyDisk(): FaultyDisk {
   let broken: 'nothing' | 'any' | 'records' = 'nothing';
   const unsynced = new Map<number, Before[]>();
+  const spared = new Set<number>();
   const remember = (file: number, offset: number, length: number): void => {
-    const { size } = systemCalls.fstatSync(file);
-    const bytes = Buffer.alloc(Math.max(0, Math.min(size - offset, length)));
-    systemCalls.readSync(file, bytes, 0, bytes.length, offset);
     const changes = unsynced.get(file) ?? [];
-    changes.push({ size, offset, bytes });
+    changes.push(contentsOf(file, offset, length));
     unsynced.set(file, changes);
   };
   const lose = (file: number): Error => {
@@ -39,7 +46,13 @@ export function faultyDisk(): FaultyDisk {
     return Object.assign(new Error('EIO: injected disk failure'), { code: 'EIO' });
   };
   const calls: Partial<FileCalls> = {
+    openSync(path, flags) {
+      const file = systemCalls.openSync(path, flags);
+      if (basename(`${path}`) === checksumFileName) spared.add(file);
+      return file;
+    },
     closeSync(file) {
+      spared.delete(file);
       unsynced.delete(file);
       systemCalls.closeSync(file);
     },
@@ -48,7 +61,7 @@ export function faultyDisk(): FaultyDisk {
       systemCalls.ftruncateSync(file, size);
     },
     fsyncSync(file) {
-      if (broken !== 'nothing') throw lose(file);
+      if (broken !== 'nothing' && !spared.has(file)) throw lose(file);
       systemCalls.fsyncSync(file);
       unsynced.delete(file);
     },
@@ -59,7 +72,7 @@ export function faultyDisk(): FaultyDisk {
   };
   const fsync = (file: number, onEnd: (error: Error | null) => void): void => {
     // Changes to directory entries cannot be undone here, so directory syncs never fail.
-    if (broken === 'any' && !systemCalls.fstatSync(file).isDirectory()) {
+    if (broken === 'any' && !spared.has(file) && !systemCalls.fstatSync(file).isDirectory()) {
       const error = lose(file);
       setImmediate(() => onEnd(error));
       return;

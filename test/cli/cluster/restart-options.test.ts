@@ -1,5 +1,5 @@
-/** `lockstep run` on a folder with data: another tick is refused where it matters, and lost servers are replaced by new ones. */
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+/** `lockstep run` on a folder with data: another tick is refused where it matters, backups are restored, and lost servers are replaced by new ones. */
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { folderOf } from '../../../scripts/cluster/cluster.ts';
@@ -38,6 +38,30 @@ test('another tick is refused for a protocol that reads the clock, and nothing c
     stderr: expect.stringMatching(/was written with tickMillis 40, not 50.*the same --tick/s),
   });
   expect(readFileSync(join(data, 'cluster.json'), 'utf8')).toBe(before);
+});
+
+test('the backup of docs/running.md is restored as a whole, and refused in part', async () => {
+  const { data, start, lose, expectAnswer } = clusterOf('raft');
+  const backup = temporaryFolder();
+  const runFor = async (words: string, answer: string): Promise<void> => {
+    const cluster = await start(3);
+    await expectAnswer(words, answer);
+    expect(cluster.printed()).not.toContain('older copy');
+    await cluster.end();
+  };
+  await runFor('put x saved', '"ok"');
+  cpSync(data, backup, { recursive: true });
+  await runFor('put x later', '"ok"');
+
+  lose('s2');
+  cpSync(folderOf(backup, 's2'), folderOf(data, 's2'), { recursive: true });
+  await expect(start(3)).rejects.toThrow(/s2 cannot start: .* is an older copy/);
+  lose('s2');
+  await runFor('get x', '"later"');
+
+  rmSync(data, { recursive: true });
+  cpSync(backup, data, { recursive: true });
+  await runFor('get x', '"saved"');
 });
 
 test.each([

@@ -84,6 +84,9 @@ describe('a server refuses to start, and works again with the file restored,', (
     const path = join(folder, 's1', 'files', file);
     const intact = readFileSync(path);
     damage(path);
+    await expect(open(folder, options)).rejects.toThrow(`${path} is `);
+    // Without the runtime's checksums, as in a folder of an older version, the server's own checks find it.
+    for (const name of ['s1/checksums', 'c1/peers']) rmSync(join(folder, name));
     const second = await open(folder, options);
     await expect(second.get('four')).rejects.toThrow(cause);
     second.close();

@@ -1,0 +1,82 @@
+/** No peer, and no message from or to one, stops a node. Peers of older versions are still understood. */
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { Envelope, Program } from '../../impl/protocol.ts';
+import { raft } from '../../impl/raft/raft.ts';
+import { fromBytes, toBytes } from '../../impl/runtime/cbor.ts';
+import { FrameReader, frameOf } from '../../impl/runtime/frame.ts';
+import { keeper, startKeeper } from './keeper.ts';
+import { nodesOf } from './nodes.ts';
+import { temporaryFolder } from './temporary-folder.ts';
+
+const soon = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
+const store = (...clients: string[]) => raft({ servers: ['s1'], clients, attemptsMax: 1e9 });
+
+test('a client is refused until the server lists it, and may be removed again', async () => {
+  const nodes = await nodesOf(store('app'), { changesNodes: true });
+  const read = () => nodes.at('app').node.call({ type: 'get', key: 'x' });
+  const protocol = store('app', 'new');
+  await nodes.start(['new'], { protocol });
+  const written = nodes.at('new').node.call({ type: 'put', key: 'x', value: '1' });
+  const unlisted = 'which is not in its list of nodes';
+  await soon(() => expect(nodes.at('new').warnings).toContain(`s1 refuses this node, ${unlisted}`));
+  expect(await read()).toEqual({ type: 'ok', output: null });
+  expect(nodes.at('s1').warnings).toEqual([`refuses "new", ${unlisted}`]);
+
+  await nodes.start(['s1'], { protocol });
+  expect(await written).toMatchObject({ type: 'ok' });
+  await nodes.start(['s1']);
+  expect(await read()).toEqual({ type: 'ok', output: '1' });
+});
+
+type Note = Envelope & { readonly text: string };
+
+/** An input is sent as a message. The state has the texts that have arrived. */
+const relay: Program<readonly string[], Note, never, never, Partial<Note>> = {
+  start: () => ({ state: [], effects: [] }),
+  receive: (state, { text }) => ({ state: [...state, text.trim()], effects: [] }),
+  input(state, fields) {
+    const message = { type: 'Note', source: 'a', dest: 'b', text: 'good', ...fields };
+    return { state, effects: [{ kind: 'send', message }] };
+  },
+};
+
+describe.each([
+  ['to an unlisted node', () => ({ dest: 'c' }), 'a', 'there is no node c'],
+  ['that is too large', () => ({ text: 'x'.repeat(2 ** 24) }), 'a', 'a frame carries 16777216'],
+  ['on which the program throws', () => ({ text: 7 }), 'b', 'the program threw TypeError'],
+])('a message %s', (_, fields, self, cause) => {
+  const protocol = { ...keeper, program: () => relay };
+
+  test('is dropped, counted, and reported once', async () => {
+    const onLost = vi.fn();
+    const nodes = await nodesOf(protocol, { onLost });
+    for (const input of [fields(), fields(), {}]) nodes.at('a').node.input(input);
+    await soon(() => expect(nodes.at('b').node.state).toEqual(['good']));
+    expect(nodes.at(self).warnings).toEqual([expect.stringContaining(cause)]);
+    expect(onLost.mock.calls).toEqual([[1], [1]]);
+  });
+
+  test('stops the node in a test drive', async () => {
+    const nodes = await nodesOf(protocol, { haltsOnBadMessage: true });
+    nodes.at('a').node.input(fields());
+    await soon(() => expect(nodes.at(self).halts).toEqual([expect.stringContaining(cause)]));
+  });
+});
+
+test('a peer of version 0.2.0 is sent nothing but a greeting and messages', async () => {
+  const heard: unknown[] = [];
+  const server = createServer((socket) => {
+    const reader = new FrameReader();
+    socket.on('error', () => {});
+    socket.on('data', (piece) => heard.push(...reader.read(piece).map((one) => fromBytes(one))));
+    socket.write(frameOf(toBytes({ type: 'Welcome', since: 0, age: 0, disk: 'd', options: '{}' })));
+  });
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { node } = await startKeeper(temporaryFolder());
+  node.lead(new Map([['b', (server.address() as AddressInfo).port]]));
+  await node.call('note');
+  await soon(() => expect(heard).toMatchObject([{ type: 'Greeting' }, { type: 'Note' }]));
+});

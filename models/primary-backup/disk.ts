@@ -93,11 +93,16 @@ function read(world: World, replica: NodeId, records: Records): ReplicaDisk {
   return { epoch, log, written, held, proposals };
 }
 
-/** Later records are ignored, because they may depend on this log. */
+/** Later epochs and snapshots of this one are ignored, because they may depend on this log. */
 function primarysLog(world: World, epoch: number): Log {
   const primary = primariesOf(world)[epoch - 1] ?? '';
   const records = recordsOf(world, primary);
-  const end = records.findIndex((record) => 'epoch' in record && record.epoch > epoch);
+  let current = 1;
+  const end = records.findIndex((record) => {
+    if ('epoch' in record) current = record.epoch;
+    const isSnapshot = 'store' in record && record.store !== null;
+    return current > epoch || (current === epoch && isSnapshot);
+  });
   const { written } = read(world, primary, end < 0 ? records : records.slice(0, end));
   return written.get(epoch) ?? [];
 }

@@ -40,15 +40,24 @@ export function withGivenConstants(spec: Spec, constants: GivenConstants, key: s
   if (Object.keys(constants).length === 0) return root;
   return cached(root, `constants ${key}`, () => {
     const variant = loadSpec({ ...root.files, constants });
-    const broken = brokenAssumption(variant.specification);
-    // An assumption that has no value says nothing against the constants.
-    if (broken !== undefined && broken.error === undefined)
-      throw new TypeError(
-        `${broken.name} of ${broken.span?.file ?? spec.module} is false for ${key}`,
-      );
+    const problem = falseAssumption(variant);
+    if (problem !== undefined) throw new TypeError(`${problem} for ${key}`);
     roots.set(variant, root);
     return variant;
   });
+}
+
+const assumed = new WeakSet<Spec>();
+
+/** Describes the first ASSUME that is false. One that has no value says nothing against the constants. */
+export function falseAssumption(spec: Spec): string | undefined {
+  if (assumed.has(spec)) return undefined;
+  activate(spec);
+  const broken = brokenAssumption((spec as LoadedSpec).specification);
+  if (broken !== undefined && broken.error === undefined)
+    return `${broken.name} of ${broken.span?.file ?? spec.module} is false`;
+  assumed.add(spec);
+  return undefined;
 }
 
 /** Values belong to one specification. Call this before computing with them, if another one was used in between. */

@@ -2,12 +2,17 @@
  * Requires a user's own modules on every version of Node, TypeScript and JavaScript, of ESM and CommonJS projects. Node 20
  * reads no TypeScript, and newer versions read no `enum`. Types are not checked, and packages are left to Node.
  */
+
 import { existsSync } from 'node:fs';
 import Module, { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { resolve as resolveImport } from 'import-meta-resolve';
 import { transform } from 'sucrase';
+import {
+  mayHaveExportList,
+  withSingleExports,
+} from '../../harness/conformance/mutants/export-lists.ts';
 import { readSource } from '../../harness/files.ts';
 
 type Loader = (module: { _compile(code: string, file: string): void }, file: string) => void;
@@ -87,6 +92,10 @@ function toCommonJs(text: string, filePath: string, isTypeScript: boolean): stri
     preserveDynamicImport: true,
     filePath,
   });
+  if (mayHaveExportList(code)) {
+    const split = withSingleExports(text, createRequire(import.meta.url)('ts-morph').ts);
+    if (split !== text) return toCommonJs(split, filePath, isTypeScript);
+  }
   const body = suffixed(code, '$cjs').replaceAll(mark, '');
   return `((require$cjs, exports$cjs) => {${body}\n})(require, exports);`;
 }

@@ -16,7 +16,7 @@ import {
   secondsOf,
   verdictOfPart,
 } from '../../harness/conformance/report/findings.ts';
-import { survivingSides } from '../../harness/conformance/report/part-table.ts';
+import { noMutants, survivingSides } from '../../harness/conformance/report/part-table.ts';
 import type {
   MutantResult,
   MutantsResult,
@@ -301,6 +301,7 @@ function mutantLines(result: MutantsResult): readonly string[] {
   const { automatic } = result;
   return [
     killed,
+    ...(result.total === 0 ? [colors.magenta(noMutants)] : []),
     ...result.mutants.filter(survives).map((mutant) => survivorLine(mutant)),
     ...outdatedPatches(result.mutants).map((text) => colors.yellow(printable(`warning: ${text}`))),
     ...(automatic === undefined ? [] : automaticLines(automatic)),

@@ -59,6 +59,7 @@ export function drive(model: Model, specs: DriveSpecs, options: DriveOptions = {
   const { replaySpec, refineSpec } = specs;
   const covered = refineSpec === undefined ? undefined : cover(model, refineSpec, options);
   const ledger = new Ledger(model, 'sample');
+  ledger.declareFormulas(replaySpec.undecided);
   const walked = walks(model, replaySpec, ledger, options);
   const failure = covered?.failure ?? walked.failure;
   return {

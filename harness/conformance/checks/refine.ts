@@ -10,6 +10,7 @@ import { type ReportOptions, reportRun, reportUncovered } from '../explain/failu
 import { stateLines } from '../mapping/difference.ts';
 import { bindWhole, type Session, type SessionCache } from '../mapping/session.ts';
 import type { Model, Waiver } from '../model/model.ts';
+import { hasSpecification } from '../model/no-specification.ts';
 import { withChecksOf } from '../model/setup-checks.ts';
 import type { Edge } from '../refine/edges.ts';
 import { type Forward, walkForward } from '../refine/forward.ts';
@@ -53,7 +54,9 @@ export function refine(given: Model, spec: Spec, options: RefineOptions = {}): R
   const session = bindWhole(spec, refineMapping(model), scopeOf(model, options), options.cache);
   const symmetry = symmetryOf(session, model.refine);
   const ledger = new Ledger(given, 'sample');
+  ledger.declareFormulas(spec.undecided);
   ledger.declare({ replay: model.refine, mapping: session.mapping });
+  ledger.add('refine', model.refine.config);
   const forward = walkForward(session, {
     symmetry,
     properties: ledger.counting(model),
@@ -97,8 +100,16 @@ export function withRefineChecks(model: Model): Model {
   return withChecksOf(model, model.refine.protocol, 'optional');
 }
 
+/** Refine and drive need a specification, and the whole of its state. */
+export function canRefine(model: Pick<Model, 'refine' | 'mapping'>): boolean {
+  return hasSpecification(model.refine) && (refineMapping(model).hidden ?? []).length === 0;
+}
+
 /** The mapping of the refine scope. */
-export function refineMapping({ refine, mapping }: Model): Model['mapping'] {
+export function refineMapping({
+  refine,
+  mapping,
+}: Pick<Model, 'refine' | 'mapping'>): Model['mapping'] {
   return refine.mapping ?? mapping;
 }
 

@@ -54,6 +54,7 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
   const meter = createMeter(model, session);
   const depthMeter = new DepthMeter(model, { warns: options.buildsReport !== false });
   const ledger = new Ledger(model, 'search');
+  ledger.declareFormulas(spec.undecided);
   const onRun: OnRun = (stage, run) => {
     meter.add(run, run.refused, stage.session, stage.checks.model);
     depthMeter.add(run, stage.checks.model);
@@ -221,6 +222,7 @@ export function accountsOfEvents(
   const { session, checks } = stageOf(model, spec);
   const run = runEvents(session, checks, events);
   const ledger = new Ledger(model, 'sample');
+  ledger.declareFormulas(spec.undecided);
   ledger.addRun(run, model);
   // A list chooses its own faults and variation.
   const accounts = ledger

@@ -98,6 +98,7 @@ export class Fuzzer {
     this.#spec = spec;
     this.#options = options;
     this.ledger = new Ledger(model, options.isSample ? 'sample' : 'search');
+    this.ledger.declareFormulas(spec.undecided);
     this.#random = createRandom(options.seed);
     this.#fixed = {
       model,

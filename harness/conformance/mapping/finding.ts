@@ -137,6 +137,13 @@ export function violatedStepProperty(spec: Spec, name: string, from: State, to: 
   return { kind: 'invariant', isOfSteps: true, ...about };
 }
 
+/** The conjuncts of a PROPERTY about the first state, such as the `Init` of a specification that is refined. */
+export function violatedInitially(spec: Spec, state: State): Finding | undefined {
+  const name = spec.violatedInitially(state);
+  if (name === undefined) return undefined;
+  return { kind: 'invariant', name, class: `invariant|${name}`, state, falsehood: undefined };
+}
+
 export function violatedProperty(
   name: string,
   summary: string,

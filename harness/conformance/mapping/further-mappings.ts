@@ -1,8 +1,9 @@
 /** Binds the further mappings of a model (`Model.mappings`) to their specifications, in the scope of a replay. */
-import { isConfigurable, otherConfig } from '../../tla/variants.ts';
+
+import { otherConfig } from '../../tla/variants.ts';
 import type { Model } from '../model/model.ts';
-import { constantName } from './constants.ts';
-import { MappingError, ModelError, nameOf } from './dictionary.ts';
+import { refuseUnusedConstants } from './constants.ts';
+import { MappingError, nameOf } from './dictionary.ts';
 import { bind, type Session, sharedCache } from './session.ts';
 
 const bound = new WeakMap<Session, readonly Session[]>();
@@ -23,17 +24,7 @@ export function furtherSessions(session: Session, model: Model): readonly Sessio
       );
     return bind(spec, mapping, { ...scope, config }, sharedCache(spec));
   });
-  refuseUnusedConstants([session, ...sessions]);
+  refuseUnusedConstants(Object.keys(scope.constants ?? {}), [session, ...sessions]);
   bound.set(session, sessions);
   return sessions;
-}
-
-/** A misspelt constant would leave the configuration's value in force. */
-function refuseUnusedConstants(sessions: readonly [Session, ...Session[]]): void {
-  for (const key of Object.keys(sessions[0].scope.constants ?? {})) {
-    if (sessions.some(({ spec, mapping }) => isConfigurable(spec, constantName(key, mapping))))
-      continue;
-    const modules = sessions.map(({ spec }) => spec.module).join(' or ');
-    throw new ModelError(`\`constants\` has ${key}, which is not a constant of ${modules}`);
-  }
 }

@@ -3,6 +3,7 @@
  * the successors, under the mapped actions, that match the visible variables. If none is left, the spec cannot explain
  * the run. States that violate an invariant are discarded. Only replay supports hidden variables.
  */
+
 import type { Applied } from '../../simulation/apply.ts';
 import type { World } from '../../simulation/world.ts';
 import type { State } from '../../tla/spec.ts';
@@ -11,7 +12,7 @@ import { show } from '../../tla/values/print.ts';
 import type { Value } from '../../tla/values/value.ts';
 import { abstractionOf, MappingError, type NamedAction, showAction } from './dictionary.ts';
 import { differences } from './difference.ts';
-import { type Finding, forbiddenStep, violatedInvariant } from './finding.ts';
+import { type Finding, forbiddenStep, violatedInitially, violatedInvariant } from './finding.ts';
 import { stepsOf } from './named-steps.ts';
 import { brokenProperty, type Explained, type Forbidden, type Session } from './session.ts';
 
@@ -48,7 +49,8 @@ export class CandidateStates {
       const state = completed(seen, all[0] ?? []);
       return { kind: 'initial', name: 'Init', class: 'initial', state };
     }
-    return this.#keep(fitting);
+    const allowed = fitting.filter((state) => spec.violatedInitially(state) === undefined);
+    return allowed.length > 0 ? this.#keep(allowed) : violatedInitially(spec, fitting[0] as State);
   }
 
   /** Advances the candidates by one step. Appends the explanation of the first remaining candidate to `explained`. */

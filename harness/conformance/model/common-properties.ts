@@ -30,6 +30,7 @@ export function timerKind(timer: string): string {
 
 /**
  * Timers are set for no longer than their options allow. Give a lower bound only where safety needs one, as for a lease.
+ * Like every step property, it does not see `start`.
  *
  * @param bounds The most ticks, or a range, by the first word of a timer's name.
  * @param appliesTo Selects the steps. Default: all.
@@ -41,7 +42,7 @@ export function timerBounds<State>(
 ): StepProperty {
   const byKind = new Map(Object.entries(bounds));
   const boundOf = (timer: string) => byKind.get(timerKind(timer));
-  return stepProperty<State>(
+  const property = stepProperty<State>(
     `timers keep to their bounds: ${Object.keys(bounds).join(', ')}`,
     (step) =>
       step.effects.some((one) => one.kind === 'setTimer' && boundOf(one.timer) !== undefined) &&
@@ -56,4 +57,5 @@ export function timerBounds<State>(
       return true;
     },
   );
+  return { ...property, timers: [...byKind.keys()] };
 }

@@ -18,6 +18,8 @@ export interface NodeStep<State = unknown> {
 /** A property of one step of one node. See `stepProperty`. */
 export interface StepProperty {
   readonly name: string;
+  /** Set by `timerBounds`: the kinds of timers that it bounds. */
+  readonly timers?: readonly string[];
   readonly appliesTo: (step: NodeStep) => boolean;
   /** Returns true, or else false or a description of what is wrong. */
   readonly holds: (step: NodeStep) => boolean | string;

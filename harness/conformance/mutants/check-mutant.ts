@@ -3,11 +3,12 @@
  * last on further seeds. A kill counts only if the unmutated code passes the same check. Otherwise a check that always
  * fails would kill every mutant.
  */
+
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';
 import { seedOfProcess } from '../checks/fuzz.ts';
-import { refine, refineEvents } from '../checks/refine.ts';
+import { canRefine, refine, refineEvents } from '../checks/refine.ts';
 import { replay, replayEvents } from '../checks/replay.ts';
 import { shrinkAndReport } from '../explain/shrink-and-report.ts';
 import { Fuzzer } from '../fuzz/fuzzer.ts';
@@ -15,7 +16,6 @@ import { MappingError } from '../mapping/dictionary.ts';
 import { bind, createSessionCache } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
 import type { Mutant } from '../model/mutant.ts';
-import { hasSpecification } from '../model/no-specification.ts';
 import type { Failure } from '../result/result.ts';
 import { defaultSeed, seedOfRound } from '../run/rounds.ts';
 import { inVariation, varies } from '../run/variation.ts';
@@ -188,7 +188,7 @@ export function refineCheck(
     return baselineRefined === 'none' ? undefined : baselineRefined;
   };
   return (mutated: Model, histories: number): MutantCheck => {
-    if (!hasSpecification(unmutated.replay)) return { killed: false, histories };
+    if (!canRefine(unmutated)) return { killed: false, histories };
     const { failure } = refine(mutated, spec, { ...noReport, failFast: true });
     if (failure === undefined) return { killed: false, histories };
     const baseline =

@@ -1,6 +1,8 @@
 /** Compiles TypeScript to the CommonJS that module-graph.ts evaluates, optionally with probes that call `step`. */
+
 import type { ts } from 'ts-morph';
-import type { Compiler } from './patch.ts';
+import { mayHaveExportList, withSingleExports } from './export-lists.ts';
+import { type Compiler, loadCompiler } from './patch.ts';
 
 /** A syntax error either rejects with SyntaxError, or appears when the module is evaluated. */
 export type Transpile = (file: string, text: string) => Promise<string>;
@@ -11,12 +13,15 @@ export type Marking = ts.TransformerFactory<ts.SourceFile>;
 /** Uses sucrase, which takes a fifth of the second that the compiler needs for one protocol. */
 export const transpile: Transpile = async (filePath, text) => {
   const { transform } = await import('sucrase');
-  return transform(text, {
-    transforms: ['typescript', 'imports'],
-    disableESTransforms: true,
-    preserveDynamicImport: true,
-    filePath,
-  }).code;
+  const compile = (source: string): string =>
+    transform(source, {
+      transforms: ['typescript', 'imports'],
+      disableESTransforms: true,
+      preserveDynamicImport: true,
+      filePath,
+    }).code;
+  const code = compile(text);
+  return mayHaveExportList(code) ? compile(withSingleExports(text, await loadCompiler())) : code;
 };
 
 export function transpileWith(

@@ -94,9 +94,7 @@ class StepChecker implements Visitor {
       if (guarded(() => this.#session.spec.withinConstraints(state)) === true)
         this.#within.add(state);
     }
-    if (id === 0 && !(this.#session.startsInInit() && this.#keepsInvariants(state))) {
-      return this.#fail(0);
-    }
+    if (id === 0 && !this.#mayStartIn(state)) return this.#fail(0);
     if (id === 0 && !this.#holds((model) => checkNodes(model, world))) return this.#fail(0);
     if (id === 0 && this.#within.has(state)) this.expanded.add(state);
     return this.#within.has(state) ? 'go on' : 'turn back';
@@ -143,6 +141,11 @@ class StepChecker implements Visitor {
   #holds(check: (model: NonNullable<ForwardOptions['properties']>) => unknown): boolean {
     const model = this.#properties;
     return model === undefined || guarded(() => check(model) === undefined) === true;
+  }
+
+  #mayStartIn(state: State): boolean {
+    if (!this.#session.startsInInit() || !this.#keepsInvariants(state)) return false;
+    return guarded(() => this.#session.spec.violatedInitially(state) === undefined) === true;
   }
 
   #keepsInvariants(state: State): boolean {

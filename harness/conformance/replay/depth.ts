@@ -42,8 +42,8 @@ export class DepthMeter {
   /** `model` is the one that the run was played with, in its variation. */
   add(run: Run, model: Model): void {
     const { invariants = [], stepProperties = [] } = model;
-    for (const { name } of [...invariants, ...stepProperties])
-      addTo(this.#properties, name, run.applied?.get(name) ?? 0);
+    for (const property of [...invariants, ...stepProperties])
+      addTo(this.#properties, property.name, run.applied?.get(property) ?? 0);
     const explained = [run.explained, ...(run.further ?? []).map((each) => each.explained)];
     for (const [index, name] of [...this.#modules.keys()].entries())
       addTo(this.#modules, name, explained[index]?.filter(({ kind }) => kind === 'actions').length);

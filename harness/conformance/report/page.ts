@@ -77,7 +77,7 @@ ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failu
     return markup`${view}${own.map(({ summary }) => markup`<p class="short">${summary}</p>`)}
 ${part === 'replay' && samplePart(protocol, `${diagram}-sample`)}`;
   });
-  return markup`<section id="${name}" ${filtered(protocol)}><h2>${name} ${badge(verdict)} <small>${topic}</small></h2>${protocol.omitted === undefined ? '' : markup`<p>${noSpecificationRemark}</p>`}
+  return markup`<section id="${name}" ${filtered(protocol)}><h2>${name} ${badge(verdict)} <small>${topic}</small></h2>${!protocol.omitted?.includes('check') ? '' : markup`<p>${noSpecificationRemark}</p>`}
 <p class="links">${Object.entries(about.links?.get(name) ?? {}).map(([text, href]) => markup`<a href="${href}">${text}</a>`)}</p>
 ${first === undefined ? next : failurePart(first.failure, `${diagram}-0`, next)}
 ${first && others.map((other, i) => markup`<details><summary>${furtherFailure(other, first)}</summary>${failurePart(other.failure, `${diagram}-${i + 1}`)}</details>`)}

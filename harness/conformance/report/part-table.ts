@@ -119,7 +119,8 @@ export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } =
 };
 
 const unfinished = 'refine stopped before it had explored every world';
-const noMutants = 'the model has no mutants, so nothing shows that its checks can find a bug';
+export const noMutants =
+  'the model has no mutants, so nothing shows that its checks can find a bug';
 
 /** A part that has checked nothing does not pass. */
 function empty(summary: string): Case {

@@ -3,21 +3,25 @@
 /** What a count of zero means, for each kind of account. Most kinds are fields of the model. */
 const zeroTexts = {
   configs: (name) => `${name} was not model-checked`,
+  refine: (name) => `the scope of ${name} was not refined`,
+  formulas: (name) => `${name} cannot be checked step by step`,
   specification: (name) => `the mapping of ${name} saw only stuttering steps`,
   object: () => 'no operation completed',
   condition: (name) => `the condition '${name}' was never decided`,
   invariants: (name) => `'${name}' applied to no state or step`,
   stepProperties: (name) => `'${name}' applied to no state or step`,
   timed: (name) => `timed property "${name}" was never decided`,
+  timerBounds: (name) => `no step set a timer "${name}"`,
   settled: () => 'no run was settled, so `settled` was never checked',
   scenarios: (name) => `the scenario '${name}' did not run`,
-  fairness: () => 'no history came to rest, so `fairness` was never checked',
+  fairness: () =>
+    'no history came to rest with all variables mapped, so `fairness` was never checked',
   messageChecks: (name) => `\`messageChecks\` never checked ${name}`,
   compaction: () => 'no program with `compacted` had records, so `compaction` was never checked',
-  'soak.checks': (name) => `the check "${name}" was never evaluated`,
+  'soak.checks': (name) => `the check "${name}" was never decided`,
   'soak.bounds': (name) => `the bound ${name} is stated, but no run measured it`,
   faults: (name) => `the fault '${name}' was never injected`,
-  settings: () => 'no history had a drawn setting',
+  settings: () => 'no history with a drawn setting had a workload',
   survives: (name) => `no history settled with ${name || 'a node'} of \`survives\` down`,
   clock: () => 'no history ran on a clock',
 } as const satisfies Record<string, (name: string) => string>;
@@ -63,7 +67,8 @@ export function accountShortfalls(accounts: readonly Account[]): readonly string
   return accounts.filter(({ required, count }) => required && count === 0).map(zeroText);
 }
 
-const namesMax = 3;
+/** Longer lists of names are only counted. */
+const namesLengthMax = 60;
 
 /** The remark beside an `ok`, such as `not checked: soak.bounds, faults (partition)`. Empty if no count is zero. */
 export function notCheckedRemark({ accounts = [] }: Accounted): string {
@@ -71,8 +76,12 @@ export function notCheckedRemark({ accounts = [] }: Accounted): string {
     const all = accounts.filter((account) => account.kind === kind);
     const names = all.filter(({ count }) => count === 0).map(({ name }) => name);
     if (names.length === 0) return [];
+    if (kind === 'formulas') return names;
     if (names.length === all.length) return [kind];
-    const which = names.length > namesMax ? `${names.length} of ${all.length}` : names.join('; ');
+    const which =
+      names.length > 1 && names.join().length > namesLengthMax
+        ? `${names.length} of ${all.length}`
+        : names.join('; ');
     return [`${kind} (${which})`];
   });
   return parts.length === 0 ? '' : `not checked: ${parts.join(', ')}`;

@@ -29,7 +29,7 @@ export interface ProtocolResult extends Accounted {
   readonly topic?: string;
   readonly verdict: Verdict;
   /**
-   * Present only for a model without a specification: the parts that did not run. Their results are empty, and do not
+   * Present only for a model without a specification, or with hidden variables: the parts that did not run. Their results are empty, and do not
    * count towards the verdict.
    */
   readonly omitted?: readonly string[];

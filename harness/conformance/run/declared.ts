@@ -15,12 +15,18 @@ const oneIf = (given: unknown): readonly string[] => (given ? [''] : []);
 
 export const declared: Record<AccountKind, (model: Declaring) => readonly string[]> = {
   configs: ({ configs = [] }) => configs.map(({ file }) => file),
+  refine: ({ refine, refineAlso = [] }) =>
+    refine && hasSpecification(refine) ? [refine, ...refineAlso].map(({ config }) => config) : [],
+  // Only a loaded configuration has them. See `Ledger.declareFormulas`.
+  formulas: () => [],
   specification: moduleNames,
   object: ({ object }) => oneIf(object),
   condition: ({ condition }) => namesOf(condition && [condition]),
-  invariants: ({ invariants }) => namesOf(invariants),
-  stepProperties: ({ stepProperties }) => namesOf(stepProperties),
+  invariants: ({ invariants }) => distinctNames(invariants),
+  stepProperties: ({ stepProperties }) => distinctNames(stepProperties),
   timed: ({ timed }) => namesOf(timed),
+  // Only checked runs count these.
+  timerBounds: () => [],
   settled: ({ replay }) => oneIf(replay.settled ?? replay.protocol.clients.length),
   scenarios: ({ scenarios }) => namesOf(scenarios),
   fairness: ({ fairness }) => oneIf(fairness),
@@ -37,6 +43,14 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
   survives: ({ replay }) => (replay.survives ?? []).map((nodes) => survivorName(replay, nodes)),
   clock: ({ replay }) => oneIf(replay.clock?.share),
 };
+
+/** Properties that share a name are numbered, so that the count of one cannot hide the zero of another. */
+function distinctNames(properties: readonly { readonly name: string }[] = []): readonly string[] {
+  return properties.map((property) => {
+    const alike = properties.filter(({ name }) => name === property.name);
+    return alike.length === 1 ? property.name : `${property.name} (${alike.indexOf(property) + 1})`;
+  });
+}
 
 /** Each set of `survives` has its own account, unless settings vary the nodes. */
 export function survivorName({ settings }: Declaring['replay'], nodes: readonly string[]): string {
@@ -59,6 +73,7 @@ export function isRequiredOfRuns(model: Declaring, kind: AccountKind, name: stri
   const { faults, clock } = model.replay;
   switch (kind) {
     case 'configs':
+    case 'refine':
     case 'scenarios':
     case 'soak.checks':
     case 'soak.bounds':

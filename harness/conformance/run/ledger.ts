@@ -3,6 +3,8 @@
 import type { Applied } from '../../simulation/apply.ts';
 import { enabledEvents } from '../../simulation/enabled.ts';
 import type { Fault } from '../../simulation/fault.ts';
+import { hasFairness } from '../../tla/fair-steps.ts';
+import { timerKind } from '../model/common-properties.ts';
 import type { Model, Scope } from '../model/model.ts';
 import type { Account, AccountKind } from '../result/accounts.ts';
 import { accountShortfalls } from '../result/accounts.ts';
@@ -39,11 +41,13 @@ export class Ledger {
     if (this.#models.has(model)) return;
     this.#models.add(model);
     for (const kind of Object.keys(declared) as AccountKind[])
-      for (const name of declared[kind](model)) {
-        const entry = this.#entry(kind, name) ?? { kind, name, count: 0, required: false };
-        entry.required ||= this.#isSearch && isRequiredOfRuns(model, kind, name);
-        this.#entries.set(`${kind} ${name}`, entry);
-      }
+      for (const name of declared[kind](model))
+        this.#open(kind, name, isRequiredOfRuns(model, kind, name));
+  }
+
+  /** Adds what a configuration requires, but no single step can show, such as liveness. */
+  declareFormulas(names: readonly string[]): void {
+    for (const name of names) this.#open('formulas', name, false);
   }
 
   /** Does nothing for an item that the model does not declare. */
@@ -55,6 +59,9 @@ export class Ledger {
   /** The model with node properties that count their evaluations here, for searches that make no checked runs. */
   counting(model: Model): Model {
     this.declare(model);
+    const entries = (kind: AccountKind) =>
+      declared[kind](model).map((name) => this.#entry(kind, name));
+    const [ofStates, ofSteps] = [entries('invariants'), entries('stepProperties')];
     const counted =
       <A extends unknown[], R>(entry: Entry | undefined, check: (...args: A) => R) =>
       (...args: A): R => {
@@ -63,13 +70,13 @@ export class Ledger {
       };
     return {
       ...model,
-      invariants: (model.invariants ?? []).map((each) => ({
+      invariants: (model.invariants ?? []).map((each, index) => ({
         ...each,
-        violation: counted(this.#entry('invariants', each.name), each.violation),
+        violation: counted(ofStates[index], each.violation),
       })),
-      stepProperties: (model.stepProperties ?? []).map((each) => ({
+      stepProperties: (model.stepProperties ?? []).map((each, index) => ({
         ...each,
-        holds: counted(this.#entry('stepProperties', each.name), each.holds),
+        holds: counted(ofSteps[index], each.holds),
       })),
     };
   }
@@ -87,7 +94,8 @@ export class Ledger {
       if (model.condition) this.add('condition', model.condition.name);
     }
     this.add('settled', '', rest !== undefined);
-    this.add('settings', '', setting !== undefined);
+    this.add('settings', '', setting !== undefined && hadWorkload(run));
+    this.#addServerCrashes(run, model.replay);
     this.add('clock', '', world.clock !== undefined);
     if (down?.every((node) => world.nodes.get(node)?.up === false))
       this.add('survives', survivorName(model.replay, down));
@@ -111,10 +119,17 @@ export class Ledger {
       const { explained = [] } = [run, ...further][index] ?? {};
       this.add('specification', name, explained.filter(({ kind }) => kind === 'actions').length);
     }
-    for (const [name, count] of run.applied ?? [])
-      for (const kind of ['invariants', 'stepProperties'] as const) this.add(kind, name, count);
+    for (const kind of ['invariants', 'stepProperties'] as const)
+      for (const [index, name] of declared[kind](model).entries())
+        this.add(kind, name, run.applied?.get(model[kind]?.[index] ?? {}) ?? 0);
+    for (const { session } of further) {
+      this.declareFormulas(session.spec.undecided);
+      if (model.fairness && hasFairness(session.spec))
+        this.declareFormulas([`the fairness of ${session.mapping.module}`]);
+    }
     for (const [name, counts] of timedCountsOf(steps, model))
       this.add('timed', name, counts?.decided);
+    this.#addTimers(run, model);
     this.add('fairness', '', run.wasAtRest === true);
     this.add('messageChecks', 'retries', run.rest !== undefined);
     if (model.replay.faults.includes('duplication'))
@@ -127,6 +142,24 @@ export class Ledger {
       if (records.length > 0 && world.protocol.program(node).compacted) this.add('compaction');
   }
 
+  /** One property bounds several timers, and a misspelt one must not hide behind the others. */
+  #addTimers({ steps }: Run, { stepProperties = [] }: Model): void {
+    const bounded = stepProperties.flatMap(({ timers = [] }) => timers);
+    if (bounded.length === 0) return;
+    for (const name of bounded) this.#open('timerBounds', name, false);
+    for (const { event, effects } of steps)
+      for (const effect of event.type === 'restart' ? [] : effects)
+        if (effect.kind === 'setTimer') this.add('timerBounds', timerKind(effect.timer));
+  }
+
+  /** An assumption on crashes may exclude all those of servers, while clients still crash. */
+  #addServerCrashes({ world }: Run, scope: Scope): void {
+    const { downMax, mayCrash, faults, crashesMax, protocol, crashable = protocol.nodes } = scope;
+    if (!(downMax || mayCrash) || !faults.includes('crash') || crashesMax === 0) return;
+    for (const node of crashable.filter((each) => !protocol.clients.includes(each)))
+      this.#open('faults', 'crash of a server', true).count += world.nodes.get(node)?.crashes ?? 0;
+  }
+
   /** A default fault is required once it was possible. */
   #probe({ steps, chosen }: Run, scope: Scope): void {
     for (const fault of defaultFaults(scope.faults)) {
@@ -136,9 +169,22 @@ export class Ledger {
     }
   }
 
+  #open(kind: AccountKind, name: string, isRequired: boolean): Entry {
+    const entry = this.#entry(kind, name) ?? { kind, name, count: 0, required: false };
+    entry.required ||= this.#isSearch && isRequired;
+    this.#entries.set(`${kind} ${name}`, entry);
+    return entry;
+  }
+
   #entry(kind: AccountKind, name: string): Entry | undefined {
     return this.#entries.get(`${kind} ${name}`);
   }
+}
+
+/** A protocol without clients may run by its timers alone. */
+function hadWorkload({ world, steps }: Run): boolean {
+  const isWork = ({ event }: Applied): boolean => event.type === 'call' || event.type === 'input';
+  return world.protocol.clients.length === 0 || steps.some(isWork);
 }
 
 function wasPossible(fault: Fault, { before }: Applied, scope: Scope): boolean {

@@ -16,8 +16,8 @@ import type { NodeStep } from '../model/step-property.ts';
 
 type Properties = Pick<Model, 'invariants' | 'stepProperties'>;
 
-/** Called with the name of each property that applied. */
-type OnApplied = ((name: string) => void) | undefined;
+/** Called with each property that applied. */
+type OnApplied = ((property: object) => void) | undefined;
 
 export function hasNodeProperties({ invariants = [], stepProperties = [] }: Properties): boolean {
   return invariants.length + stepProperties.length > 0;
@@ -63,10 +63,11 @@ function checkOwnStep(
     after: is.state,
     world: after,
   };
-  const found = firstOf(model.stepProperties ?? [], ({ name, appliesTo, holds }) =>
-    callModel(`the step property '${name}'`, () => {
+  const found = firstOf(model.stepProperties ?? [], (property) =>
+    callModel(`the step property '${property.name}'`, () => {
+      const { name, appliesTo, holds } = property;
       if (!appliesTo(step)) return undefined;
-      onApplied?.(name);
+      onApplied?.(property);
       forgetComparison();
       const result = holds(step);
       if (failureOf(result, name) === undefined) return undefined;
@@ -108,10 +109,11 @@ function checkState(
     ? [world, 'the cluster']
     : [world.nodes.get(node)?.state, node];
   const own = invariants.filter(({ ofCluster = false }) => ofCluster === isCluster);
-  return firstOf(own, ({ name, appliesTo, violation }) =>
-    callModel(`the invariant '${name}'`, () => {
+  return firstOf(own, (property) =>
+    callModel(`the invariant '${property.name}'`, () => {
+      const { name, appliesTo, violation } = property;
       if (appliesTo?.(state, subject) === false) return undefined;
-      onApplied?.(name);
+      onApplied?.(property);
       forgetComparison();
       const problem = problemOf(violation(state, subject), name);
       if (problem === undefined) return undefined;

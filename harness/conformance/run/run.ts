@@ -91,7 +91,7 @@ export interface Run {
   /** The session of each further mapping, with its verdict on each step. */
   readonly further?: readonly Pick<StepChecker, 'session' | 'explained'>[];
   /** How often each node invariant and step property applied. */
-  readonly applied?: ReadonlyMap<string, number>;
+  readonly applied?: ReadonlyMap<object, number>;
   /** How settling ended, if the run was settled. */
   readonly rest?: Settled | undefined;
   /** Whether the run came to rest and was checked for enabled fair actions. */
@@ -126,8 +126,8 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
   const further = (checks.steps ? furtherSessions(session, model) : []).map(
     (each) => new StepChecker(each, checks, from),
   );
-  const applied = new Map<string, number>();
-  const count = (name: string) => applied.set(name, (applied.get(name) ?? 0) + 1);
+  const applied = new Map<object, number>();
+  const count = (property: object) => applied.set(property, (applied.get(property) ?? 0) + 1);
   const monitor = startMonitors(checks.monitors, initial, from);
   const byMappings = (check: (checker: StepChecker) => Finding | undefined) =>
     check(main) ?? firstOfFurther(further, check);
@@ -354,7 +354,7 @@ function checkSettled(checks: Checks, run: FinishedRun, end: Settled['end']): Fi
   const message =
     end === 'quiet'
       ? problem
-      : `${problem} (${end === 'livelock' ? 'from then on, the same events repeat' : 'the system is still active'})`;
+      : `${problem} (${end === 'livelock' ? 'from then on, the same events repeat' : 'settling is unfinished; if it needs more events, raise settleEventsMax'})`;
   // A message may end in a property name (`...: EventuallyDecidedProp`), which then identifies the failure.
   const [property] = /(?<=: )\w+$/.exec(problem) ?? [];
   const name = property ?? 'settled';

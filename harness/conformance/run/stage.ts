@@ -1,5 +1,7 @@
 /** A model bound to its specifications, in the fixed replay scope or in a variation. */
+
 import type { Spec } from '../../tla/spec.ts';
+import { refuseFalseAssumption } from '../mapping/constants.ts';
 import { MappingError, nameOf } from '../mapping/dictionary.ts';
 import { furtherSessions } from '../mapping/further-mappings.ts';
 import { bind, type Session, type SessionCache } from '../mapping/session.ts';
@@ -19,7 +21,8 @@ export function stageOf(model: Model, spec: Spec, cache?: SessionCache): Stage {
     throw new MappingError(
       `${nameOf(model.mapping)} does not name a module of ${spec.module}: ${spec.modules.join(', ')}`,
     );
-  furtherSessions(session, model);
+  for (const each of [...furtherSessions(session, model), session])
+    refuseFalseAssumption(each.spec, each.scope);
   checkWaivers(model, session.spec);
   return { session, checks: checksOf(model) };
 }

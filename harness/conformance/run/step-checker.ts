@@ -1,10 +1,17 @@
 /** Compares the steps of one run with the specification of one mapping. */
+
 import type { Applied } from '../../simulation/apply.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { World } from '../../simulation/world.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import { MappingError, ModelError } from '../mapping/dictionary.ts';
-import { type Finding, forbiddenStep, thrown, violatedInvariant } from '../mapping/finding.ts';
+import {
+  type Finding,
+  forbiddenStep,
+  thrown,
+  violatedInitially,
+  violatedInvariant,
+} from '../mapping/finding.ts';
 import { CandidateStates } from '../mapping/hidden-variables.ts';
 import type { Explained, Session } from '../mapping/session.ts';
 
@@ -39,7 +46,8 @@ export class StepChecker {
     return orThrown(() => {
       if (this.#candidates !== undefined) return this.#candidates.begin();
       const state = session.stateOf(session.initial);
-      if (session.startsInInit()) return this.#checkState(session.initial);
+      if (session.startsInInit())
+        return this.#checkState(session.initial) ?? violatedInitially(session.spec, state);
       return { kind: 'initial', name: 'Init', class: 'initial', state };
     });
   }

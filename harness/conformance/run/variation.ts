@@ -31,6 +31,8 @@ export function inVariation(model: Model, given: Variation = {}): Model {
     setting,
   );
   const replay = { ...model.replay, ...defined(scope), variation };
+  if (replay.config !== model.replay.config)
+    throw new ModelError('settings.scope cannot change `config`; return `constants` instead');
   return {
     ...callModel('checks', () => withChecksOf(model, replay.protocol)),
     ...defined({ mapping, object, condition, invariants, stepProperties, timed }),

@@ -211,7 +211,7 @@ function withLastingFault(run: Run, fault: PlannedFault): void {
   phase.notes.push(`tick ${Math.floor(phase.from)}: ${named}, until the next recovery`);
   if (fault.isSurvived && phase.served.length === 0 && plan.model.soak.isProgress === undefined)
     run.shortfalls.push(`run ${plan.run} had no client to serve during "${named}"`);
-  if (fault.isSurvived) survive(session, { ticks, limit, when: `during "${named}"` });
+  if (fault.isSurvived) survive(run, { ticks, limit, when: `during "${named}"` });
   else {
     session.advance(ticks);
     measureRate(session, 'messagesPerTickInOutage', `during "${named}"`);
@@ -226,7 +226,7 @@ function withLastingFault(run: Run, fault: PlannedFault): void {
 }
 
 function survive(
-  session: Session,
+  { session, shortfalls }: Run,
   {
     ticks,
     limit,
@@ -236,8 +236,16 @@ function survive(
   const { phase } = session.meter;
   const half = ticks / 2;
   session.advance(half);
-  const { errors, ended } = phase;
+  const { errors, ended, successes } = phase;
   session.advance(half);
+  if (
+    phase.successes === successes &&
+    limit === undefined &&
+    !session.plan.bounds.has('failoverTicks')
+  )
+    shortfalls.push(
+      `the service did not resume ${when}; \`survives\` needs the bound failoverTicks`,
+    );
   measureWait(session, 'failoverTicks', { ...longestWait(session, isFair(session)), when, limit });
   const late = { errors: phase.errors - errors, ended: phase.ended - ended };
   measureErrors(session, 'errorRateWithFault', { ...late, when: `late ${when}` });

@@ -193,9 +193,9 @@ export class Session {
     const hasFault = kind === 'transient faults' || kind === 'lasting fault';
     for (const check of this.plan.model.soak.checks ?? []) {
       if (!('withinTicks' in check)) continue;
-      if (!hasFault) this.checked.add(check.name);
       const result = hasFault || check.holds(this.view());
       if (failureOf(result, check.name) === undefined) {
+        if (!hasFault) this.checked.add(check.name);
         this.#falseSince.delete(check);
         continue;
       }

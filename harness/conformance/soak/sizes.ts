@@ -51,7 +51,11 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 function fieldsOf(value: unknown, path: readonly string[]): readonly Part[] {
   if (!isRecord(value) || path.length === fieldDepthMax)
     return [[path.join('.') || 'state', bytesOf(value)]];
-  return Object.entries(value).flatMap(([name, item]) => fieldsOf(item, [...path, name]));
+  return Object.entries(value).flatMap(([name, item]): readonly Part[] => {
+    const inner = [...path, name];
+    // A key with a digit is data, such as an ID. The names of fields would only dilute the growth.
+    return [[inner.join('.'), /\d/.test(name) ? bytesOf(name) : 0], ...fieldsOf(item, inner)];
+  });
 }
 
 function diskParts(machine: Machine): readonly Part[] {

@@ -35,6 +35,8 @@ type Totals = Pick<
 export class Summary {
   readonly #model: SoakedModel;
   readonly #ledger: Ledger;
+  /** The types in `stress.servesWithout` that no run has sent. */
+  readonly #unsent: Set<string>;
   readonly #counts = { runs: 0, events: 0, ticks: 0, operations: 0, successes: 0 };
   readonly #faults = new Map<string, number>();
   /** For each bound, the figure that came closest to its limit, or else the largest. */
@@ -51,6 +53,7 @@ export class Summary {
 
   constructor(model: SoakedModel) {
     this.#model = model;
+    this.#unsent = new Set(model.soak.stress?.servesWithout);
     this.#ledger = new Ledger(model, 'sample');
   }
 
@@ -103,7 +106,9 @@ export class Summary {
     const ledger = this.#ledger;
     for (const [name, count] of faults) ledger.add('faults', name, count);
     for (const name of session.checked) ledger.add('soak.checks', name);
-    for (const { name } of session.figures) ledger.add('soak.bounds', name);
+    for (const { name, limit } of session.figures)
+      ledger.add('soak.bounds', name, limit !== undefined);
+    for (const type of this.#unsent) if (session.view().sent(type) > 0) this.#unsent.delete(type);
     for (const [name, hasApplied] of session.stepChecks.coverage()) {
       if (name === 'compaction') ledger.add(name);
       for (const kind of ['invariants', 'stepProperties', 'timed'] as const)
@@ -167,6 +172,7 @@ export class Summary {
     const unmeasured = [...this.#limits.keys()].filter((name) => !this.#worst.has(name));
     return [
       ...idle.map((name) => `the fault "${name}" never took effect under load`),
+      ...[...this.#unsent].map((type) => `servesWithout names ${type}, which was never sent`),
       ...unmeasured.map((name) => zeroText({ kind: 'soak.bounds', name })),
       ...this.#ledger
         .total()

@@ -77,3 +77,8 @@ test('Node loads modules afterwards as it did before', () => {
   expect(node._extensions).toEqual(before);
   expect(node._resolveFilename).toBe(resolver);
 });
+
+test('one statement may export several variables', () => {
+  const text = 'export const a: number = Math.max(0, 1),\n  b = a + 1, { c } = { c: b + 1 };';
+  expect(load({ 'list.ts': text })).toMatchObject({ a: 1, b: 2, c: 3 });
+});

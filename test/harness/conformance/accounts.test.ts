@@ -1,16 +1,22 @@
 /** What a model declares and no run reaches makes the verdict `vacuous`, and is named. */
+
 import { rmSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { fuzz } from '../../../harness/conformance/checks/fuzz.ts';
 import { FuzzTally } from '../../../harness/conformance/fuzz/tally.ts';
 import type { Model } from '../../../harness/conformance/model/model.ts';
 import { notCheckedRemark } from '../../../harness/conformance/result/accounts.ts';
+import { sizesOf } from '../../../harness/conformance/soak/sizes.ts';
 import {
   clusterInvariant,
   createWorld,
+  defineSettings,
   loadFor,
   nodeInvariant,
+  refineModel,
   replayModel,
+  soakModel,
+  timerBounds,
   verify,
   within,
 } from '../../../harness/lockstep.ts';
@@ -25,13 +31,17 @@ afterAll(() => {
   own.remove();
 });
 
+const always = () => true;
 const never = () => false;
 
 const searches = {
   replay: (model: Model) => replayModel(model, project, { histories: 40 }),
   async fuzz(model: Model) {
     const tally = new FuzzTally();
-    tally.add(await fuzz(model, await loadFor(project, 'Tally.cfg'), { seed: 1, events: 4000 }), 0);
+    tally.add(
+      await fuzz(model, await loadFor(project, model.replay.config), { seed: 1, events: 4000 }),
+      0,
+    );
     return tally.result(model, 1);
   },
 };
@@ -40,6 +50,22 @@ describe.each(Object.entries(searches))('%s', (_, search) => {
   const initial = createWorld(tallyWith({}).replay.protocol, {});
   test.each<[string, Parameters<typeof tallyWith>[0]]>([
     ["'idle' applied to no state", { invariants: [nodeInvariant('idle', never, never)] }],
+    [
+      "'twin (2)' applied",
+      { invariants: [always, never].map((applies) => nodeInvariant('twin', applies, always)) },
+    ],
+    ['crash of a server', { replay: { mayCrash: never } }],
+    [
+      'drawn setting had a workload',
+      {
+        replay: {
+          settings: defineSettings({
+            draw: (fc) => fc.nat(),
+            scope: () => ({ workload: () => [] }),
+          }),
+        },
+      },
+    ],
     ['never decided', { timed: [within('idle', { pending: never, ticks: 1 })] }],
     ["'bit rot' was never injected", { replay: { faults: ['bit rot'] } }],
     ["'crash' was never injected", { replay: { faults: ['crash'], crashesMax: 0 } }],
@@ -52,6 +78,11 @@ describe.each(Object.entries(searches))('%s', (_, search) => {
   ])('is vacuous: %s', async (text, changes) => {
     const { verdict, shortfalls } = await search(tallyWith(changes));
     expect([verdict, shortfalls]).toEqual(['vacuous', [expect.stringContaining(text)]]);
+  });
+
+  test('names a PROPERTY that no single step can show', async () => {
+    const result = await search(tallyWith({ replay: { config: 'TallyIdle.cfg' } }));
+    expect(notCheckedRemark(result)).toContain('PROPERTY Idle');
   });
 
   test('only remarks on a usual fault that cannot apply', async () => {
@@ -93,16 +124,78 @@ test.each([
 test('the commands name what they did not check, and an undecided event list is unknown', async () => {
   await own.create('sum');
   expect((await own.run('refine', 'sum')).stdout).toContain(
-    '[ok]  not checked: configs, object, timed',
+    '[ok]  not checked: configs, PROPERTY AnsweredProp, object',
   );
   const events = [{ type: 'call', node: 'client', operation: { type: 'addAndGet', amount: 1 } }];
   const replayed = async (name: string) =>
     (await own.run('replay', name, '--token', JSON.stringify(events))).stdout;
   expect(await replayed('sum')).toContain(
-    '[ok]  not checked: configs, timed, scenarios, soak.bounds',
+    '[ok]  not checked: configs, refine, PROPERTY AnsweredProp, timed',
   );
   const condition =
     "condition: { name: 'hard', judge: () => ({ verdict: 'unknown', reason: 'too long' }) },";
   await own.create('hard', ['model.ts', 'object: counter,', condition]);
   expect(await replayed('hard')).toContain('[unknown]  too long');
+});
+
+describe.each([
+  ['replay', replayModel],
+  ['refine', refineModel],
+] as const)('the configuration of %s', (scope, run) => {
+  const runWith = (fields: object) => run(tallyWith({ [scope]: fields }), project);
+
+  test('has its properties checked in the first state', async () => {
+    expect((await runWith({ config: 'TallyLate.cfg' })).failure).toMatchObject({
+      name: 'Late',
+      events: [],
+    });
+  });
+
+  test('must meet the assumptions, and declare the constants of the scope', async () => {
+    await expect(runWith({ config: 'TallyNone.cfg' })).rejects.toThrow(
+      'is false for TallyNone.cfg',
+    );
+    await expect(runWith({ constants: { callsMax: 1 } })).rejects.toThrow('not a constant');
+  });
+});
+
+test('a setting cannot name another configuration', async () => {
+  const settings = defineSettings({
+    draw: (fc) => fc.nat(),
+    scope: (): object => ({ config: 'TallyFew.cfg' }),
+  });
+  await expect(replayModel(tallyWith({ replay: { settings } }), project)).rejects.toThrow(
+    'cannot change `config`',
+  );
+});
+
+test('verify leaves out refine if variables are hidden, and says so', async () => {
+  const abstraction: typeof tallyMapping.abstraction = (world) => {
+    const { total: _, ...visible } = tallyMapping.abstraction(world);
+    return visible;
+  };
+  const mapping = { ...tallyMapping, hidden: ['total'], abstraction };
+  const result = await verify(tallyWith({ mapping, replay: { clock: { share: 0 } } }), project);
+  expect([result.verdict, notCheckedRemark(result)]).toEqual(['ok', 'not checked: refine']);
+});
+
+test('a bound on a timer that is never set is named', async () => {
+  const stepProperties = [timerBounds({ retry: 5, rerty: 1 })];
+  expect(notCheckedRemark(await searches.replay(tallyWith({ stepProperties })))).toContain(
+    'timerBounds (rerty)',
+  );
+});
+
+test.each([
+  ['did not resume', { survives: ['all down'] }],
+  ['"late" was never decided', { checks: [{ name: 'late', withinTicks: 1e6, holds: never }] }],
+  ['add, which was never sent', { stress: { servesWithout: ['add'] } }],
+] as const)('a soak is vacuous: %s', (text, soak) => {
+  const { verdict, shortfalls } = soakModel(tallyWith({ soak }), { runs: 3 });
+  expect([verdict, shortfalls.join()]).toEqual(['vacuous', expect.stringContaining(text)]);
+});
+
+test('the IDs that are keys of an object count towards the size of a state', () => {
+  const sizeOf = (seen: object) => sizesOf('stateGrowth', [{ state: { seen } } as never]).bytes;
+  expect(sizeOf({ 'request-1': true })).toBeGreaterThan('request-1'.length);
 });

@@ -23,13 +23,16 @@ import { tallyConfig, tallyText } from './tally-spec.ts';
 export function writeProject() {
   const specs = mkdtempSync(join(tmpdir(), 'lockstep-tally-'));
   const fair =
-    'vars == <<total, last, open, requests, crashes>>\nFair == Init /\\ [][Next]_vars /\\ WF_vars(Crash)\n====';
+    'vars == <<total, last, open, requests, crashes>>\nFair == Init /\\ [][Next]_vars /\\ WF_vars(Crash)\nASSUME CallsMax > 0\nLate == total = 1 /\\ [][Next]_vars\nIdle == \\A c \\in Client : [](last[c] = 0)\n====';
   const files = {
     'Tally.tla': tallyText.replace('====', fair),
     'Tally.cfg': tallyConfig('replay'),
     'TallyRefine.cfg': tallyConfig('refine', { config: 'CHECK_DEADLOCK FALSE' }),
     'TallyFew.cfg': tallyConfig('replay', { invariant: 'Few' }),
     'TallyFewRefine.cfg': tallyConfig('refine', { invariant: 'Few' }),
+    'TallyLate.cfg': tallyConfig('replay', { config: 'PROPERTY Late' }),
+    'TallyIdle.cfg': tallyConfig('replay', { config: 'PROPERTY Idle' }),
+    'TallyNone.cfg': tallyConfig('replay').replace('CallsMax = 3', 'CallsMax = 0'),
     'TallyFair.cfg': tallyConfig('replay').replace('INIT Init\nNEXT Next', 'SPECIFICATION Fair'),
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(specs, name), text);
@@ -87,7 +90,10 @@ const countsCopies = tally(clients, {
 
 const isServer = (_: unknown, node: string) => node === server;
 
-export type Requirement = Exclude<AccountKind, 'faults' | 'settings' | 'survives' | 'clock'>;
+export type Requirement = Exclude<
+  AccountKind,
+  'refine' | 'formulas' | 'timerBounds' | 'faults' | 'settings' | 'survives' | 'clock'
+>;
 
 /** Each is false after one call. The text is part of the report of its failure. */
 export const falseRequirements: Record<

@@ -53,7 +53,12 @@ export const nodeChecks: Table<NodeChecks> = {
     }),
   ),
   stepProperties: listOf(
-    section<StepProperty>({ name, appliesTo: required(callback), holds: required(callback) }),
+    section<StepProperty>({
+      timers: texts,
+      name,
+      appliesTo: required(callback),
+      holds: required(callback),
+    }),
   ),
   timed: listOf(section<TimedProperty>({ name, needsNetwork: flag, observe: required(callback) })),
 };

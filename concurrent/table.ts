@@ -18,7 +18,8 @@ function merged(rows: readonly Row[]): readonly Row[] {
 
 /** A long text continues on further lines. */
 function wrapped(text: string): readonly string[] {
-  const at = text.lastIndexOf(' ', widthMax);
+  const arrow = text.lastIndexOf(' -> ', widthMax);
+  const at = arrow > widthMax / 2 ? arrow : text.lastIndexOf(' ', widthMax);
   return text.length <= widthMax || at < widthMax / 4
     ? [text]
     : [text.slice(0, at), ...wrapped(`   ${text.slice(at)}`)];

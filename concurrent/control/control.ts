@@ -6,12 +6,12 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { seededRandom } from '../../harness/tla/modules/host.ts';
 import { derivationSubstitutes, interceptComputations } from './computations.ts';
 import { areTimersReal, type Escape, watchEscapes } from './escapes.ts';
-import { active, interceptGlobals, type Lookup, realProcess } from './globals.ts';
+import { active, aroundValue, interceptGlobals, type Lookup, realProcess } from './globals.ts';
 import { Imports, isLoader } from './imports.ts';
 import { interceptLogs, type Log } from './logs.ts';
 import { randomSubstitutes } from './seeded-random.ts';
 import { sourceLine, stackFrames, withoutOwn } from './source-line.ts';
-import { VirtualTime } from './virtual-time.ts';
+import { timeOrigin, VirtualTime } from './virtual-time.ts';
 import { countTurn } from './watchdog.ts';
 
 const importMillisMax = 30_000;
@@ -75,6 +75,7 @@ export class Control {
     };
     this.#restorers.push(
       interceptGlobals(),
+      aroundValue(performance, 'timeOrigin', () => this.owner && timeOrigin),
       ...interceptComputations({ ...context, extendTurn: (work) => this.#computations.push(work) }),
       ...interceptLogs({ ...context, heldLogs: () => this.owner && this.logs }),
       watchEscapes({

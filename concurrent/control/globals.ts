@@ -95,6 +95,14 @@ function replace(owner: object, key: string, value: unknown): () => void {
   };
 }
 
+/** Lets a property have another value whenever `substitute` returns one. Returns a function that restores it. */
+export function aroundValue(owner: object, key: string, substitute: () => unknown): () => void {
+  const real: unknown = Reflect.get(owner, key);
+  const restore = replace(owner, key, real);
+  Object.defineProperty(owner, key, { get: () => substitute() ?? real });
+  return restore;
+}
+
 /** Wraps a method, and returns a function that restores it. */
 export function around<Self>(
   owner: object,

@@ -8,6 +8,8 @@ import { isMainThread, Worker } from 'node:worker_threads';
 import { realProcess } from './globals.ts';
 import { sourceLine } from './source-line.ts';
 
+/** Inside a host, `process.pid` is a simulated one. */
+const { pid } = realProcess;
 const reportKey = 'lockstep.concurrent.endlessTurn';
 
 /** The cells of the shared memory. A limit of 0 means that no run is in progress. */
@@ -64,7 +66,7 @@ export function watchTurns(millisMax: number, describe: () => string): () => voi
       'The process ends, because a loop cannot be stopped. If the code is only slow, raise timeoutMillis.';
     writeSync(2, `${headline}\n${advice}\n\n${describe()}\n`);
     // Test runners replace `process.exit`.
-    realProcess.kill(realProcess.pid, 'SIGKILL');
+    realProcess.kill(pid, 'SIGKILL');
   });
   countTurn();
   cells[limitCell] = Math.min(millisMax, 2 ** 31 - 1);

@@ -6,7 +6,8 @@ import type { Machine, Origin, World } from './world.ts';
 export interface End {
   /** The process of this end, and the call that used it last. */
   readonly owner: Origin;
-  receive(bytes: Buffer, from: Origin): void;
+  /** Returns false if the reader wants no more for now. */
+  receive(bytes: Buffer, from: Origin): unknown;
   /** The peer has sent everything. */
   finish(): void;
   reset(): void;
@@ -19,11 +20,26 @@ export type Side = 'client' | 'server';
 
 interface Packet {
   readonly from: Origin;
-  readonly data?: { readonly chunks: Buffer[]; readonly step: number };
+  readonly data?: { readonly chunks: Buffer[]; readonly step: number; length: number };
   arrive(): void;
 }
 
 const opposite = { client: 'server', server: 'client' } as const;
+
+/** The most that Node reads at once, and the payload of a segment on Ethernet. */
+const [readBytesMax, segmentBytes] = [65_536, 1460];
+/** What the buffers of both kernels hold, before a writer has to wait. */
+const windowBytes = 1 << 20;
+
+/** The bytes of one direction that the reader has not taken, and the write that waits for it. */
+interface Flow {
+  inFlight: number;
+  /** The writer has crashed, and nothing more arrives. */
+  isCut?: boolean;
+  /** While the reader wants no more: what offers the next packet. */
+  paused?: (() => void)[] | undefined;
+  resume?: (() => void) | undefined;
+}
 
 export class Connection {
   readonly ends: Partial<Record<Side, End>> = {};
@@ -34,11 +50,16 @@ export class Connection {
   readonly calls = new Set<number>();
   /** Meanwhile packets arrive at once, and are no steps. */
   isInstant = false;
+  hasCrashed = false;
   readonly #world: World;
   readonly #network: Network;
   readonly #queues: Record<Side, Packet[]> = { client: [], server: [] };
   readonly #finished = new Set<Side>();
   #server: Machine | undefined;
+  readonly #flows: Record<Side, Flow> = {
+    client: { inFlight: 0 },
+    server: { inFlight: 0 },
+  };
   #isBroken = false;
 
   constructor(world: World, network: Network, address: Address) {
@@ -74,20 +95,89 @@ export class Connection {
     this.#enqueue(this.#queues.client, { from: this.origin, arrive });
   }
 
-  /** What one call writes in one step is one packet. */
+  /**
+   * What one call writes in one step is one packet, unless it is large. In half of the runs, the packets between hosts are also
+   * joined while they wait, and divided after a segment.
+   */
   send(side: Side, bytes: Buffer, from: Origin): void {
+    if (this.hasCrashed) this.#world.requests.faultedCalls.add(from.call);
     if (this.#isBroken || bytes.length === 0) return;
     if (side === 'client') this.calls.add(from.call);
-    const step = this.#world.parts.scheduler.steps;
-    const last = this.#queues[side].at(-1);
-    if (last?.data?.step === step && last.from.call === from.call)
-      return void last.data.chunks.push(bytes);
-    const chunks = [bytes];
+    const { scheduler, program } = this.#world.parts;
+    const isStream =
+      !program.hasFirstSteps &&
+      (this.server?.disk !== undefined || this.server === this.#world.test.machine);
+    const isUneven = isStream && program.seed % 4 >= 2;
+    const [queue, flow, step] = [this.#queues[side], this.#flows[side], scheduler.steps];
+    const lengthMax = isStream ? readBytesMax : Infinity;
+    flow.inFlight += bytes.length;
+    for (let at = 0; at < bytes.length; ) {
+      const piece = bytes.subarray(at, at + (isUneven && at === 0 ? segmentBytes : lengthMax));
+      const { data, from: writer } = queue.at(-1) ?? {};
+      const joins = at === 0 && (isUneven || (data?.step === step && writer?.call === from.call));
+      at += piece.length;
+      if (joins && data !== undefined && data.length + piece.length <= lengthMax) {
+        data.chunks.push(piece);
+        data.length += piece.length;
+        continue;
+      }
+      const chunks = [piece];
+      const arrive = (): void => this.#deliver(side, Buffer.concat(chunks), from);
+      this.#enqueue(queue, { from, data: { chunks, step, length: piece.length }, arrive });
+    }
+  }
+
+  /** Calls `resume` once that side may write again. */
+  whenWritable(side: Side, resume: () => void): void {
+    this.#flows[side].resume = resume;
+    this.#release(side);
+  }
+
+  /** That side has taken what has arrived. */
+  read(side: Side): void {
+    const flow = this.#flows[opposite[side]];
+    const { paused = [] } = flow;
+    flow.paused = undefined;
+    for (const offer of paused) offer();
+  }
+
+  /**
+   * The kernel closes the sockets of a dead process. It resets one with unread data, which any packet in flight may be. The end may
+   * overtake the process's last packets, which stands for a crash just before it wrote them.
+   */
+  crash(side: Side): void {
+    const { inFlight } = this.#flows[opposite[side]];
+    const { hasFirstSteps } = this.#world.parts.program;
+    this.hasCrashed = true;
+    this.read(side);
     const arrive = (): void => {
-      if (side === 'server') this.calls.delete(from.call);
-      this.ends[opposite[side]]?.receive(Buffer.concat(chunks), from);
+      this.#flows[side].isCut = true;
+      this.ends[opposite[side]]?.finish();
     };
-    this.#enqueue(this.#queues[side], { from, data: { chunks, step }, arrive });
+    this.#finished.add(side);
+    if (!hasFirstSteps && !this.#isBroken) this.#enqueue([], { from: this.ends[side]!.owner, arrive });
+    if (hasFirstSteps || inFlight > 0 || this.ends.server === undefined) this.break();
+  }
+
+  #deliver(side: Side, bytes: Buffer, from: Origin): void {
+    const flow = this.#flows[side];
+    if (flow.isCut) return;
+    if (side === 'server') this.calls.delete(from.call);
+    flow.inFlight -= bytes.length;
+    if (
+      this.ends[opposite[side]]?.receive(bytes, from) === false &&
+      !this.#world.parts.program.hasFirstSteps
+    )
+      flow.paused = [];
+    this.#release(side);
+  }
+
+  #release(side: Side): void {
+    const flow = this.#flows[side];
+    const { resume } = flow;
+    if (flow.inFlight > windowBytes) return;
+    flow.resume = undefined;
+    resume?.();
   }
 
   finish(side: Side): void {
@@ -124,6 +214,8 @@ export class Connection {
       () => {
         if (this.#network.isCut(this.client, this.server))
           return this.#network.hold(() => this.#offer(queue));
+        const { paused } = this.#flows[queue === this.#queues.client ? 'client' : 'server'];
+        if (paused && queue[0]!.data) return void paused.push(() => this.#offer(queue));
         const packet = queue.shift()!;
         if (queue.length > 0) this.#offer(queue);
         packet.arrive();

@@ -1,96 +1,152 @@
-/** `node:dgram`. Datagrams overtake each other, and are lost in a partition. */
-import { EventEmitter } from 'node:events';
+/**
+ * `node:dgram`. The sockets are Node's own, with its checks, and only their handles are replaced. Datagrams overtake each other,
+ * and are lost in a partition.
+ */
+import dgram from 'node:dgram';
 import type { AddressInfo } from 'node:net';
 import type { AnyFunction } from '../control/globals.ts';
-import type { Network } from './network.ts';
-import { excerpt, type Origin, systemError, type World } from './world.ts';
+import { isLoopback, type Network } from './network.ts';
+import { type Enter, errnoOf, excerpt, type Origin, type World } from './world.ts';
 
 type Receive = (bytes: Buffer, from: Origin, sender: AddressInfo) => void;
 
-function takeCallback(args: unknown[]): AnyFunction | undefined {
-  while (args.length > 0 && args.at(-1) === undefined) args.pop();
-  return typeof args.at(-1) === 'function' ? (args.pop() as AnyFunction) : undefined;
-}
+const payloadBytesMax = 65_507;
+/** During a check, the `send` of real sockets is watched for escapes. */
+const { send } = dgram.Socket.prototype;
 
-function bytesOf(data: string | ArrayBufferView): Buffer {
-  return typeof data === 'string'
-    ? Buffer.from(data)
-    : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
-}
-
-export class DatagramSocket extends EventEmitter {
+/** As libuv's handle, its methods return 0 or the number of an error. */
+class Handle {
+  /** Node sets this. */
+  onmessage: AnyFunction | undefined;
   readonly #world: World;
   readonly #network: Network;
   readonly #origin: Origin;
+  readonly #enter: Enter;
   #port = 0;
-  #peer: readonly unknown[] | undefined;
+  #peer: readonly [port: number, host: string] | undefined;
   #close: (() => void) | undefined;
 
-  constructor(world: World, network: Network, listener?: AnyFunction) {
-    super();
+  constructor(world: World, network: Network) {
     this.#world = world;
     this.#network = network;
     this.#origin = world.origin();
-    if (listener) this.on('message', listener);
-    for (const name of ['ref', 'unref', 'setTTL', 'setRecvBufferSize', 'setSendBufferSize'])
-      Reflect.set(this, name, () => this);
-    for (const name of ['setBroadcast', 'addMembership', 'setMulticastTTL', 'setMulticastLoopback'])
+    this.#enter = world.bind(this.#origin);
+    for (const name of [
+      'ref',
+      'unref',
+      'setTTL',
+      'recvStart',
+      'recvStop',
+      'getSendQueueSize',
+      'getSendQueueCount',
+    ])
+      Reflect.set(this, name, () => 0);
+    for (const name of [
+      'setBroadcast',
+      'addMembership',
+      'addSourceSpecificMembership',
+      'setMulticastTTL',
+      'setMulticastLoopback',
+      'setMulticastInterface',
+    ])
       Reflect.set(this, name, () => void world.refuse(`${name} of a UDP socket`));
   }
 
-  address(): AddressInfo {
+  get #name(): AddressInfo {
     return { address: this.#origin.process.machine.address, family: 'IPv4', port: this.#port };
   }
 
-  bind(...args: unknown[]): this {
-    const callback = takeCallback(args);
+  lookup(host: string | undefined, callback: AnyFunction): void {
+    process.nextTick(callback, null, host || '127.0.0.1');
+  }
+
+  bind(_: string, port: unknown): number {
     const { process: self } = this.#origin;
-    const enter = this.#world.bind(this.#origin);
     const receive: Receive = (bytes, from, sender) => {
+      const [peerPort = sender.port, host = ''] = this.#peer ?? [];
+      if (
+        peerPort !== sender.port ||
+        !(isLoopback(host) || this.#network.named(host) === from.process.machine)
+      )
+        return;
       const text = (): string => `from ${from.process.machine.name}: ${excerpt(bytes, 44)}`;
       this.#world.note({ ...from, process: self }, text);
-      enter(() => this.emit('message', bytes, { ...sender, size: bytes.length }));
+      this.#enter(() => this.onmessage?.(bytes.length, this, bytes, sender));
     };
-    this.#port = Number(Object(args[0]).port ?? args[0]) || this.#network.freePort();
+    this.#port = Number(port) || this.#network.freePort();
     this.#close = this.#network.listen(self, `udp ${this.#port}`, receive);
-    if (this.#close !== undefined) return this.#announce('listening', callback);
-    process.nextTick(() => this.emit('error', systemError('bind', 'EADDRINUSE')));
-    return this;
+    return this.#close === undefined ? errnoOf('EADDRINUSE') : 0;
   }
 
-  connect(...args: unknown[]): void {
-    if (this.#port === 0) this.bind();
-    this.#announce('connect', takeCallback(args));
-    this.#peer = args;
+  connect(host: string, port: number): void {
+    this.#peer = [port, host];
   }
 
-  send(data: string | ArrayBufferView | (string | ArrayBufferView)[], ...args: unknown[]): void {
-    if (this.#port === 0) this.bind();
-    const callback = takeCallback(args);
-    const whole = Buffer.concat([data].flat().map(bytesOf));
-    const [offset = 0, length = whole.length] =
-      typeof args[1] === 'number' ? (args.splice(0, 2) as number[]) : [];
-    const [port, host] = this.#peer ?? args;
-    const address = { host: String(host ?? 'localhost'), port: `udp ${Number(port)}` };
+  disconnect(): void {
+    this.#peer = undefined;
+  }
+
+  getsockname(result: object): void {
+    Object.assign(result, this.#name);
+  }
+
+  getpeername(result: object): void {
+    const [port, host] = this.#peer!;
+    Object.assign(result, {
+      address: this.#network.named(host)?.address ?? host,
+      family: 'IPv4',
+      port,
+    });
+  }
+
+  bufferSize(size: number): number {
+    return size || payloadBytesMax;
+  }
+
+  /** One more than the length means that it was sent at once. */
+  send(_: object, chunks: Buffer[], __: number, ...to: [port: number, host: string]): number {
+    const [bytes, [port, host]] = [Buffer.concat(chunks), this.#peer ?? to];
+    const address = { host, port: `udp ${port}` };
     const from = { ...this.#world.origin(), process: this.#origin.process };
-    if (!from.process.isAlive) return this.#world.parts.control.reportStale('A UDP socket');
-    if (callback) process.nextTick(callback, null, length);
+    if (bytes.length > payloadBytesMax) return errnoOf('EMSGSIZE');
+    if (!from.process.isAlive) {
+      this.#world.parts.control.reportStale('A UDP socket');
+      return 0;
+    }
     this.#world.step(from, () => {
       const target = this.#network.route(from.process.machine, address);
       if (this.#network.isCut(from.process.machine, target)) return;
       const receive = this.#network.listener<Receive>(target, address.port);
-      receive?.(whole.subarray(offset, offset + length), from, this.address());
+      if (receive !== undefined) receive(bytes, from, this.#name);
+      else if (this.#peer !== undefined)
+        this.#enter(() => this.onmessage?.(errnoOf('ECONNREFUSED'), this));
     });
+    return bytes.length + 1;
   }
 
-  close(callback?: AnyFunction): this {
+  close(): void {
+    this.onmessage = undefined;
     this.#close?.();
-    return this.#announce('close', callback);
   }
+}
 
-  #announce(event: string, callback: AnyFunction | undefined): this {
-    if (callback) this.once(event, callback);
-    process.nextTick(() => this.emit(event));
-    return this;
-  }
+export function datagramSocket(
+  world: World,
+  network: Network,
+  args: readonly unknown[],
+): dgram.Socket {
+  const handle = new Handle(world, network);
+  return world.parts.control.outside(() => {
+    const socket = Reflect.construct(dgram.Socket, args);
+    const state = Object.getOwnPropertySymbols(socket)
+      .map((key) => socket[key])
+      .find((one) => one?.handle);
+    // An aborted signal has closed it.
+    if (state === undefined) return socket;
+    for (const key of Object.getOwnPropertySymbols(state.handle))
+      Reflect.set(handle, key, state.handle[key]);
+    state.handle.close();
+    state.handle = handle;
+    return Object.assign(socket, { send });
+  });
 }

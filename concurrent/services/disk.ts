@@ -4,7 +4,10 @@
  */
 import fs from 'node:fs';
 import { dirname, join } from 'node:path';
+import { getSystemErrorMap } from 'node:util';
 import { Volume } from 'memfs';
+import { fileError } from './file-errors.ts';
+import { errnoOf } from './world.ts';
 
 type Inode = Volume['_core']['inodes'][number];
 
@@ -21,6 +24,7 @@ const appendFlags = new Map<unknown, number>([
   ['as+', O_APPEND | O_CREAT | O_SYNC | O_RDWR],
 ]);
 
+const descriptions = getSystemErrorMap();
 const sectorBytes = 512;
 /** The limit on what one run copies from the real disk. Each name counts as a block. */
 const [copiedBytesMax, blockBytes] = [64 << 20, 4096];
@@ -72,7 +76,7 @@ export class Disk {
     if (name === 'open' && appendFlags.has(args[1]))
       return this.apply(name, args.with(1, appendFlags.get(args[1])));
     const volume = this.#volume;
-    const result = Reflect.get(volume, `${name}Sync`).apply(volume, args);
+    const result = this.#call(name, name === 'open' ? [args[0], args[1] ?? 'r', args[2]] : args);
     const file = typeof args[0] === 'number' ? volume._core.fds[args[0]] : undefined;
     if (file && (name.endsWith('sync') || file.flags & fs.constants.O_DSYNC)) this.#sync(file.node);
     if (/^(open|f?truncate)$/.test(name))
@@ -99,6 +103,38 @@ export class Disk {
       this.#sync(inode);
     }
     return damaged;
+  }
+
+  #call(name: string, args: readonly unknown[]): unknown {
+    const volume = this.#volume;
+    const code = fileError(volume, name, args);
+    const paths = args
+      .slice(0, /^(rename|link)$/.test(name) ? 2 : 1)
+      .filter((arg) => typeof arg === 'string');
+    if (code !== undefined) {
+      const [errno, [path, dest]] = [errnoOf(code), paths];
+      const message = `${code}: ${descriptions.get(errno)![1]}, ${name} ${paths.map((one) => `'${one}'`).join(' -> ')}`;
+      throw Object.assign(
+        new Error(message.trim()),
+        { errno, code, syscall: name },
+        path && { path },
+        dest && { dest },
+      );
+    }
+    // Two names of one file both stay.
+    const [from, to] =
+      name === 'rename'
+        ? paths.map((path) => volume.lstatSync(path, { throwIfNoEntry: false }))
+        : [];
+    if (to !== undefined && to.ino === from?.ino) return undefined;
+    try {
+      return Reflect.get(volume, `${name}Sync`).apply(volume, args);
+    } catch (error) {
+      const errno = errnoOf(Object(error).code);
+      throw errno
+        ? Object.assign(Object(error), { errno, syscall: Object(error).syscall ?? name })
+        : error;
+    }
   }
 
   #survivor(written: Buffer, durable: Durable = { bytes: Buffer.alloc(0), shortest: 0 }): Buffer {

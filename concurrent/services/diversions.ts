@@ -4,14 +4,20 @@ import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
 import type { Control } from '../control/control.ts';
-import { type AnyFunction, around, methodsOf, realProcess } from '../control/globals.ts';
+import {
+  type AnyFunction,
+  around,
+  aroundValue,
+  methodsOf,
+  realProcess,
+} from '../control/globals.ts';
 import { uncaught } from '../finding.ts';
-import { DatagramSocket } from './datagrams.ts';
+import { datagramSocket } from './datagrams.ts';
 import { simulatedFetch } from './fetch.ts';
 import { fileOf, fileSubstitute, isDevice, isWrite } from './files.ts';
 import { isLoopback, type Network } from './network.ts';
 import type { Sockets } from './sockets.ts';
-import type { World } from './world.ts';
+import { systemError, type World } from './world.ts';
 
 export interface Simulation {
   readonly world: World;
@@ -34,8 +40,7 @@ export function ioSubstitute(
     return () => holdLog(world, args);
   if (name.startsWith('fs.')) return fileSubstitute(world, name, args);
   if (name === 'fetch') return /^(data|blob):/.test(String(args[0])) ? undefined : simulatedFetch;
-  if (name === 'dgram.createSocket')
-    return (_, listener) => new DatagramSocket(world, network, listener);
+  if (name === 'dgram.createSocket') return () => datagramSocket(world, network, args);
   return name.startsWith('dns.') ? () => lookUp(simulation, name, args) : undefined;
 }
 
@@ -68,6 +73,21 @@ function holdLog({ parts }: World, [descriptor, data, ...rest]: readonly unknown
   if (typeof rest.at(-1) === 'function')
     process.nextTick(rest.at(-1) as AnyFunction, null, length, data);
   return length;
+}
+
+/** Above the pids of Linux, so that no real process is meant. */
+const firstPid = 5_000_000;
+
+function pidOf(world: World | undefined): number | undefined {
+  const at = world?.processes.indexOf(world.process) ?? -1;
+  return at < 0 ? undefined : firstPid + at;
+}
+
+/** Signal 0 asks whether a process exists, as the reader of a pid file does. */
+function signalHost(world: World, pid: number, signal: unknown): boolean {
+  if (!world.processes[pid - firstPid]?.isAlive) throw systemError('kill', 'ESRCH');
+  if (signal !== 0) throw world.refuse('A signal to a host', "Use its inject('crash').");
+  return true;
 }
 
 const processEvents = /^(SIG|exit$|beforeExit$|uncaughtException$|unhandledRejection$)/;
@@ -144,6 +164,10 @@ export function divertMethods(
       divert(process, key, (_, self, [event], original) =>
         processEvents.test(String(event)) ? self : original(),
       ),
+    ),
+    aroundValue(process, 'pid', () => control.owner && pidOf(current()?.world)),
+    divert(process, 'kill', ({ world }, _, [pid, signal], original) =>
+      Number(pid) >= firstPid ? signalHost(world, Number(pid), signal) : original(),
     ),
     divert(process, 'exit', ({ world }, _, [code = 0]) => {
       const error = new Error(`${world.process.machine.name} called process.exit(${code})`);

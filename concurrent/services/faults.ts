@@ -20,7 +20,7 @@ export interface Target {
   readonly host?: HostProcesses<unknown>;
 }
 
-const connectionErrors = new RegExp(`ECONNRESET|ECONNREFUSED|EPIPE|${hostDown}`);
+const connectionErrors = new RegExp(`ECONNRESET|ECONNREFUSED|EPIPE|UND_ERR_SOCKET|${hostDown}`);
 /** A programming error may mention a variable of that name. */
 const timeouts = /^(?!\S* (Type|Reference|Range|Syntax)Error).*time(d ?)?out/is;
 
@@ -97,6 +97,12 @@ export class Faults {
         one.host?.isRunning &&
         (fault === 'crash' ? one === target : one.machine.disk === machine.disk),
     );
+    // Without power nothing closes a connection. The peers get a reset when the machine is back.
+    for (const one of fault === 'power loss' ? struck : [])
+      for (const connection of this.#world.parts.program.hasFirstSteps
+        ? []
+        : this.#connectionsOf(one.machine))
+        connection.break();
     for (const { host } of struck) host!.crash();
     for (const [path, content] of fault === 'power loss' ? machine.disk!.losePower() : [])
       this.#note(target, `${basename(path)} is left as '${excerpt(content, 24)}'`);

@@ -25,7 +25,15 @@ interface Message {
 type Signal = AbortSignal | undefined;
 
 function failure(message: string, cause: unknown, signal: Signal): unknown {
-  return signal?.aborted ? signal.reason : new TypeError(message, { cause });
+  if (signal?.aborted) return signal.reason;
+  // node:http gives the end of a connection the code of a reset, but no system call.
+  const { code, syscall } = Object(cause);
+  if (code !== 'ECONNRESET' || syscall !== undefined) return new TypeError(message, { cause });
+  const closed = Object.assign(new Error('other side closed'), {
+    name: 'SocketError',
+    code: 'UND_ERR_SOCKET',
+  });
+  return new TypeError(message, { cause: closed });
 }
 
 function send(

@@ -36,6 +36,7 @@ export class HostProcesses<T> {
   async start(): Promise<void> {
     const process = new Process(this.#machine);
     this.#process = process;
+    this.#world.processes.push(process);
     this.willRestart = false;
     this.#world.onEnd.push(() => Object.assign(process, { isAlive: false }));
     const app = await this.#world.parts.control.enter(noCall, () =>

@@ -1,4 +1,5 @@
 /** `node:net` over simulated connections. The sockets and servers are Node's own objects, so `node:http` runs on them unchanged. */
+import { addAbortListener } from 'node:events';
 import https from 'node:https';
 import net from 'node:net';
 import { Duplex } from 'node:stream';
@@ -18,8 +19,17 @@ type Chunks = readonly { readonly chunk: string; readonly encoding: BufferEncodi
 
 function normalized(
   args: readonly unknown[],
-): [{ host?: string; port?: number | string; path?: string }, AnyFunction | null] {
-  return Array.isArray(args[0]) ? (args[0] as never) : Reflect.get(net, '_normalizeArgs')(args);
+): [
+  { host?: string; port?: number | string; path?: string; signal?: AbortSignal; onread?: unknown },
+  AnyFunction | null,
+] {
+  const result = Array.isArray(args[0]) ? args[0] : Reflect.get(net, '_normalizeArgs')(args);
+  const { port, path } = result[0];
+  if (!path && Number(port ?? 0) !== (port & 0xffff))
+    throw Object.assign(new RangeError(`Port should be >= 0 and < 65536. Received ${port}.`), {
+      code: 'ERR_SOCKET_BAD_PORT',
+    });
+  return result;
 }
 
 /** An HTTP message without its headers, or else the first bytes. */
@@ -49,7 +59,8 @@ export class Sockets {
   connect(socket: Socket, args: readonly unknown[]): net.Socket {
     const world = this.#world;
     if ('encrypted' in socket) return socket.destroy(world.refuse('TLS', 'Connect without it.'));
-    const [{ host, port, path }, callback] = normalized(args);
+    const [{ host, port, path, onread }, callback] = normalized(args);
+    if (onread) throw world.refuse('The option onread', "Listen for 'data'.");
     const address = { host: (!path && host) || 'localhost', port: path || `tcp ${Number(port)}` };
     const connection = new Connection(world, this.#network, address);
     if (socket.destroyed) socket._undestroy();
@@ -59,7 +70,12 @@ export class Sockets {
       world.note(connection.origin, () => `${showAddress(address)} refuses the connection`, this);
       if (world.crashed.has(connection.server))
         world.requests.refusedCalls.add(connection.origin.call);
-      return socket.destroy(systemError('connect', 'ECONNREFUSED', showAddress(address)));
+      return socket.destroy(
+        Object.assign(
+          systemError('connect', 'ECONNREFUSED', showAddress(address)),
+          path ? { address: path } : { address: address.host, port: Number(port) },
+        ),
+      );
     };
     const accept = (): void => {
       Object.assign(socket, { connecting: false }).emit('connect');
@@ -75,7 +91,7 @@ export class Sockets {
     const world = this.#world;
     if (Reflect.get(server, 'requestCert'))
       throw world.refuse('A client certificate', 'Listen without requestCert.');
-    const [{ path, port: given }, callback] = normalized(args);
+    const [{ path, port: given, signal }, callback] = normalized(args);
     const port = Number(given) || this.#network.freePort();
     const origin = world.origin();
     const enter = world.bind(origin);
@@ -83,6 +99,12 @@ export class Sockets {
       enter(() => {
         const socket = new net.Socket({ allowHalfOpen: server.allowHalfOpen === true }) as Socket;
         const owner = { ...connection.origin, process: origin.process };
+        if (server.maxConnections && server._connections >= server.maxConnections) {
+          this.#attach(socket, connection, 'server', owner);
+          const { localAddress, localPort, remoteAddress, remotePort } = socket.destroy();
+          server.emit('drop', { localAddress, localPort, remoteAddress, remotePort });
+          return;
+        }
         server._connections++;
         Object.assign(socket, { server, _server: server });
         if (server.pauseOnConnect) socket.pause();
@@ -107,6 +129,7 @@ export class Sockets {
     const getsockname = (result: object): void => void Object.assign(result, name);
     server._handle = { close, getsockname, ref() {}, unref() {} };
     this.#stopRequestTimer(server);
+    if (signal) addAbortListener(signal, () => server.close());
     if (callback) server.once('listening', callback);
     process.nextTick(() => server.listening && server.emit('listening'));
     return server;
@@ -140,19 +163,30 @@ export class Sockets {
     const owner = { ...origin };
     const enter = world.bind(owner);
     let isClosed = false;
+    let bytesRead = 0;
+    Object.defineProperty(socket, 'bytesRead', { get: () => bytesRead, configurable: true });
     const whileOpen = (body: () => unknown): void => enter(() => isClosed || body());
     connection.ends[side] = {
       owner,
       receive: (bytes, from) => {
-        if (isClosed) return connection.reject(side);
+        if (isClosed || !owner.process.isAlive) return connection.reject(side);
+        let wantsMore = true;
+        bytesRead += bytes.length;
         Object.assign(owner, { call: from.call, column: from.column });
         enter(() => {
           this.#noteArrival(owner, bytes, from);
           this.#idleTimers.get(socket)?.refresh();
-          socket.push(bytes);
+          wantsMore = socket.push(bytes);
         });
+        return wantsMore;
       },
-      finish: () => whileOpen(() => [socket.push(null), socket.read(0)]),
+      finish: () =>
+        whileOpen(() => {
+          if (connection.hasCrashed && side === 'client')
+            world.note(owner, () => `the connection to ${connection.server?.name} is closed`);
+          socket.push(null);
+          socket.read(0);
+        }),
       reset: () =>
         whileOpen(() => {
           if (side === 'client')
@@ -160,13 +194,14 @@ export class Sockets {
           socket.destroy(systemError('read', 'ECONNRESET'));
         }),
     };
-    const onCrash = (): void => connection.break();
+    const onCrash = (): void => connection.crash(side);
     owner.process.onCrash.add(onCrash);
     this.#connections.add(connection);
     socket._destroy = (error, done) => {
       isClosed = true;
       clearTimeout(this.#idleTimers.get(socket));
       connection.finish(side);
+      connection.read(side);
       owner.process.onCrash.delete(onCrash);
       if (!connection.isOpen) this.#connections.delete(connection);
       net.Socket.prototype._destroy.call(socket, error, done);
@@ -177,7 +212,7 @@ export class Sockets {
       socket.parser?.close?.();
       socket.parser = null;
     });
-    this.#replaceWrites(socket, connection, side);
+    this.#replaceWrites(socket, connection, side, enter);
     replaceHandle(socket, connection, side);
     return enter;
   }
@@ -190,9 +225,11 @@ export class Sockets {
     this.#world.note({ ...owner, where }, () => sender + describe(bytes));
   }
 
-  #replaceWrites(socket: Socket, connection: Connection, side: Side): void {
+  #replaceWrites(socket: Socket, connection: Connection, side: Side, enter: Enter): void {
     const world = this.#world;
     const { owner } = connection.ends[side]!;
+    let bytesWritten = 0;
+    Object.defineProperty(socket, 'bytesWritten', { get: () => bytesWritten, configurable: true });
     const whenConnected = (body: () => void): void =>
       socket.connecting ? void socket.once('connect', body) : body();
     const write = (chunks: Chunks, done: () => void): void => {
@@ -202,10 +239,13 @@ export class Sockets {
         chunks.map(({ chunk, encoding }) => Buffer.from(chunk, encoding)),
       );
       Object.assign(owner, from);
+      bytesWritten += bytes.length;
       whenConnected(() => {
         connection.send(side, bytes, from);
         this.#idleTimers.get(socket)?.refresh();
-        done();
+        let hasWaited = false;
+        connection.whenWritable(side, () => (hasWaited ? enter(done) : done()));
+        hasWaited = true;
       });
     };
     // The `write` of real sockets is watched for escapes.
@@ -231,7 +271,7 @@ function replaceHandle(socket: Socket, connection: Connection, side: Side): void
   Object.assign(socket, {
     ref: () => socket,
     unref: () => socket,
-    _read() {},
+    _read: () => connection.read(side),
     _getsockname: () => nameOf(side === 'client'),
     _getpeername: () => nameOf(side !== 'client'),
     resetAndDestroy() {

@@ -1,5 +1,6 @@
 /** What the simulated network, disks and databases of one run share: who is running, steps, and rows of the report. */
 import { AsyncResource } from 'node:async_hooks';
+import { getSystemErrorMap } from 'node:util';
 import type { Life, Owner } from '../control/control.ts';
 import { sourceLine, stackFrames } from '../control/source-line.ts';
 import { unknown } from '../finding.ts';
@@ -51,6 +52,8 @@ export class World {
   readonly requests: Requests;
   /** The process of the code that is in no host. */
   readonly test = new Process({ name: 'test', address: '192.0.2.1' });
+  /** Every process of a host, in the order of their starts. */
+  readonly processes: Process[] = [];
   /** The hosts that have crashed, and have not finished a restart. */
   readonly crashed = new Set<Machine | undefined>();
   /** Called after the run, to free what the garbage collector cannot. */
@@ -106,8 +109,16 @@ export class World {
   }
 }
 
+const errnos = new Map([...getSystemErrorMap()].map(([errno, [code]]) => [code, errno]));
+
+export const errnoOf = (code: string): number => errnos.get(code)!;
+
 export function systemError(syscall: string, code: string, detail = ''): Error {
-  return Object.assign(new Error(`${syscall} ${code} ${detail}`.trim()), { code, syscall });
+  return Object.assign(new Error(`${syscall} ${code} ${detail}`.trim()), {
+    errno: errnoOf(code),
+    code,
+    syscall,
+  });
 }
 
 /** Text or bytes on one short line of printable characters. */

@@ -74,7 +74,7 @@ test('HTTP and fetch give the same results as without the simulation', async () 
 });
 
 describe('faults that the test injects', () => {
-  test('a crash stops timers and work, ends calls, and resets and refuses connections', async () => {
+  test('a crash stops timers and work, ends calls, and closes and refuses connections', async () => {
     const result = await simulate(async (env) => {
       const host = await env.host('a', echo);
       const socket = net.connect(7, 'a');
@@ -86,7 +86,7 @@ describe('faults that the test injects', () => {
       );
       host.inject('crash');
       await expect(call).rejects.toThrow('a crashed');
-      expect(await text(socket).catch(codeOf)).toBe('ECONNRESET');
+      expect(await text(socket).catch(codeOf)).toBe('');
       expect(await text(net.connect(7, 'a')).catch(codeOf)).toBe('ECONNREFUSED');
       await sleep(10);
       await host.recover();

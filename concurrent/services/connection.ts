@@ -155,7 +155,8 @@ export class Connection {
       this.ends[opposite[side]]?.finish();
     };
     this.#finished.add(side);
-    if (!hasFirstSteps && !this.#isBroken) this.#enqueue([], { from: this.ends[side]!.owner, arrive });
+    if (!hasFirstSteps && !this.#isBroken)
+      this.#enqueue([], { from: this.ends[side]!.owner, arrive });
     if (hasFirstSteps || inFlight > 0 || this.ends.server === undefined) this.break();
   }
 

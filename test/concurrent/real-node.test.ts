@@ -296,7 +296,10 @@ test('a crash alone can lose the answer to a request that took effect', async ()
     };
     await env.host('a', () => net.createServer(answer).listen(80), { faults: ['crash'] });
     const ask = () => {
-      const socket = net.connect(80, 'a').on('error', () => {}).resume();
+      const socket = net
+        .connect(80, 'a')
+        .on('error', () => {})
+        .resume();
       socket.on('end', () => env.assert(!isDone || socket.bytesRead > 0, 'no answer'));
     };
     return { ask };

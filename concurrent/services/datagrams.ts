@@ -6,7 +6,8 @@ import dgram from 'node:dgram';
 import type { AddressInfo } from 'node:net';
 import type { AnyFunction } from '../control/globals.ts';
 import { isLoopback, type Network } from './network.ts';
-import { type Enter, errnoOf, excerpt, type Origin, type World } from './world.ts';
+import { errnoOf } from './system-error.ts';
+import { type Enter, excerpt, type Origin, type World } from './world.ts';
 
 type Receive = (bytes: Buffer, from: Origin, sender: AddressInfo) => void;
 

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
 import { Volume } from 'memfs';
 import { fileError } from './file-errors.ts';
-import { errnoOf } from './world.ts';
+import { errnoOf } from './system-error.ts';
 
 type Inode = Volume['_core']['inodes'][number];
 

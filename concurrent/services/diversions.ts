@@ -17,7 +17,8 @@ import { simulatedFetch } from './fetch.ts';
 import { fileOf, fileSubstitute, isDevice, isWrite } from './files.ts';
 import { isLoopback, type Network } from './network.ts';
 import type { Sockets } from './sockets.ts';
-import { systemError, type World } from './world.ts';
+import { systemError } from './system-error.ts';
+import type { World } from './world.ts';
 
 export interface Simulation {
   readonly world: World;
@@ -105,17 +106,18 @@ function bypassesDisk({ process }: World, name: string, args: readonly unknown[]
   );
 }
 
+type Diverted<Self> = (
+  simulation: Simulation,
+  self: Self,
+  args: unknown[],
+  original: () => unknown,
+) => unknown;
+
 /** Diverts the methods, which nothing saves. Returns the functions that undo it. */
 export function divertMethods(
   control: Control,
   current: () => Simulation | undefined,
 ): readonly (() => void)[] {
-  type Diverted<Self> = (
-    simulation: Simulation,
-    self: Self,
-    args: unknown[],
-    original: () => unknown,
-  ) => unknown;
   const divert = <Self = never>(owner: object, key: string, call: Diverted<Self>) =>
     around(owner, key, (original, self: Self, args) => {
       const simulation = control.owner && current();

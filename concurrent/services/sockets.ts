@@ -6,7 +6,8 @@ import { Duplex } from 'node:stream';
 import type { AnyFunction } from '../control/globals.ts';
 import { type Accept, Connection, type Side } from './connection.ts';
 import { type Network, showAddress } from './network.ts';
-import { type Enter, excerpt, type Origin, systemError, type World } from './world.ts';
+import { systemError } from './system-error.ts';
+import { type Enter, excerpt, type Origin, type World } from './world.ts';
 
 /** The members that Node has and does not declare. */
 type Socket = net.Socket & {
@@ -20,7 +21,7 @@ type Chunks = readonly { readonly chunk: string; readonly encoding: BufferEncodi
 function normalized(
   args: readonly unknown[],
 ): [
-  { host?: string; port?: number | string; path?: string; signal?: AbortSignal; onread?: unknown },
+  { host?: string; port?: number | string; path?: string; signal?: AbortSignal },
   AnyFunction | null,
 ] {
   const result = Array.isArray(args[0]) ? args[0] : Reflect.get(net, '_normalizeArgs')(args);
@@ -59,8 +60,7 @@ export class Sockets {
   connect(socket: Socket, args: readonly unknown[]): net.Socket {
     const world = this.#world;
     if ('encrypted' in socket) return socket.destroy(world.refuse('TLS', 'Connect without it.'));
-    const [{ host, port, path, onread }, callback] = normalized(args);
-    if (onread) throw world.refuse('The option onread', "Listen for 'data'.");
+    const [{ host, port, path }, callback] = normalized(args);
     const address = { host: (!path && host) || 'localhost', port: path || `tcp ${Number(port)}` };
     const connection = new Connection(world, this.#network, address);
     if (socket.destroyed) socket._undestroy();
@@ -176,7 +176,7 @@ export class Sockets {
         enter(() => {
           this.#noteArrival(owner, bytes, from);
           this.#idleTimers.get(socket)?.refresh();
-          wantsMore = socket.push(bytes);
+          wantsMore = this.#push(socket, bytes);
         });
         return wantsMore;
       },
@@ -215,6 +215,26 @@ export class Sockets {
     this.#replaceWrites(socket, connection, side, enter);
     replaceHandle(socket, connection, side);
     return enter;
+  }
+
+  /** With the option `onread`, the bytes go through the user's buffer instead of the stream. Returns whether more are wanted. */
+  #push(socket: Socket, bytes: Buffer): boolean {
+    const [buffer, callback, generate] = ['kBuffer', 'kBufferCb', 'kBufferGen'].map((name) =>
+      Reflect.get(
+        socket,
+        Object.getOwnPropertySymbols(socket).find(({ description }) => description === name) ??
+          name,
+      ),
+    );
+    if (!callback) return socket.push(bytes);
+    for (let at = 0; at < bytes.length && !socket.destroyed; ) {
+      const target = generate?.() ?? buffer;
+      const length = bytes.copy(target, 0, at);
+      at += length;
+      if (length === 0 || callback.call(socket, length, target) === false)
+        throw this.#world.refuse('Pausing a socket from onread', "Listen for 'data'.");
+    }
+    return true;
   }
 
   #noteArrival(owner: Origin, bytes: Buffer, { process, where }: Origin): void {

@@ -1,6 +1,5 @@
 /** What the simulated network, disks and databases of one run share: who is running, steps, and rows of the report. */
 import { AsyncResource } from 'node:async_hooks';
-import { getSystemErrorMap } from 'node:util';
 import type { Life, Owner } from '../control/control.ts';
 import { sourceLine, stackFrames } from '../control/source-line.ts';
 import { unknown } from '../finding.ts';
@@ -107,18 +106,6 @@ export class World {
     this.parts.recording.overrule(unknown('not simulated', text));
     return new Error(text);
   }
-}
-
-const errnos = new Map([...getSystemErrorMap()].map(([errno, [code]]) => [code, errno]));
-
-export const errnoOf = (code: string): number => errnos.get(code)!;
-
-export function systemError(syscall: string, code: string, detail = ''): Error {
-  return Object.assign(new Error(`${syscall} ${code} ${detail}`.trim()), {
-    errno: errnoOf(code),
-    code,
-    syscall,
-  });
 }
 
 /** Text or bytes on one short line of printable characters. */

@@ -205,6 +205,20 @@ describe.runIf(process.platform === 'linux')('a host agrees with real Node', () 
         ),
     ],
     [
+      'onread',
+      () =>
+        withServer(
+          (socket) => socket.end('abcde'),
+          async (port) => {
+            const [pieces, buffer] = [[] as string[], Buffer.alloc(2)];
+            const callback = (length: number) =>
+              pieces.push(buffer.toString('utf8', 0, length)) > 0;
+            await once(net.connect({ port, host, onread: { buffer, callback } }), 'close');
+            return pieces;
+          },
+        ),
+    ],
+    [
       'maxConnections',
       () =>
         withServer(
@@ -307,14 +321,13 @@ test('a crash alone can lose the answer to a request that took effect', async ()
   expect((await check({ create, scenario: [[{ type: 'ask' }]] })).kind).toBe('assert no answer');
 });
 
-test('hosts have their own pids, and onread gives unknown', async () => {
+test('hosts have their own pids', async () => {
   const result = await simulate(async (env) => {
     const [a, b] = [await env.host('a', () => process.pid), await env.host('b', () => process.pid)];
     expect([a.app === b.app, process.kill(a.app!, 0)]).toEqual([false, true]);
     const { app: pid } = a;
     a.inject('crash');
     expect(() => process.kill(pid!, 0)).toThrow('ESRCH');
-    net.connect({ host: 'b', port: 80, onread: { buffer: Buffer.alloc(1), callback: () => true } });
   });
-  expect(result).toMatch(/^\[unknown] The option onread/);
+  expect(result).toBe('[ok]');
 });

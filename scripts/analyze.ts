@@ -1,5 +1,5 @@
 /** `lockstep analyze`: single points of failure, error paths, leaks and scaling of a protocol. */
-import type { AnalyzeOptions } from '../harness/conformance/analysis/analyze.ts';
+import type { AnalyzeOptions } from '../harness/conformance/api.ts';
 import { analysisLines } from './analyze/analysis-report.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';

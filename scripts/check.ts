@@ -5,11 +5,11 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import {
+  type CheckResult,
   isAsExpected,
   verdictOfChecks,
   withExpectation,
-} from '../harness/conformance/result/expectation.ts';
-import type { CheckResult } from '../harness/conformance/result/result.ts';
+} from '../harness/conformance/api.ts';
 import { moduleFolders } from '../harness/files.ts';
 import { ineffectiveFlags, workerCount } from './check/check-input.ts';
 import type { CheckOptions } from './check/check-options.ts';

@@ -2,7 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
-import type { FuzzResult } from '../harness/conformance/result/fuzz-result.ts';
+import type { FuzzResult } from '../harness/conformance/api.ts';
 import { exitCodeOf } from './command/exit-codes.ts';
 import { bracket, plain, plural, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';

@@ -1,6 +1,6 @@
 /** `lockstep list`: the protocols that the other commands accept by name, grouped by topic. */
 import { resolve } from 'node:path';
-import { byTopic } from '../harness/conformance/report/by-topic.ts';
+import { byTopic } from '../harness/conformance/api.ts';
 import { printable } from '../harness/printable.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { print, printJson, table } from './command/output.ts';

@@ -2,7 +2,7 @@
  * `lockstep mutants`: applies each named mutant to the code and the specification, and checks that
  * it is killed.
  */
-import { strictly } from '../harness/conformance/mutants/outdated.ts';
+import { strictly } from '../harness/conformance/api.ts';
 import { exitCodeOf } from './command/exit-codes.ts';
 import { bracket, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';

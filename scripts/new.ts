@@ -4,9 +4,7 @@
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { communityLibrary } from '../harness/tla/modules/community-library.ts';
-import { proofLibrary } from '../harness/tla/modules/proof-library.ts';
-import { nativeModules } from '../harness/tla/modules/standard.ts';
+import { communityLibrary, nativeModules, proofLibrary } from '../harness/tla/api.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, print, printJson } from './command/output.ts';

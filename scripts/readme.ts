@@ -1,6 +1,6 @@
 /** `npm run readme` regenerates docs/protocols.md and docs/data/ from the models and the last `verify` (out/latest/verify.json). */
 import { join } from 'node:path';
-import type { VerifyResult } from '../harness/conformance/result/verify-result.ts';
+import type { VerifyResult } from '../harness/conformance/api.ts';
 import { textOf } from '../harness/files.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes, verdictOf } from './command/exit-codes.ts';

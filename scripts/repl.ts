@@ -6,24 +6,31 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { grammarFiles, locateModule } from '../harness/files.ts';
-import { compileProgram } from '../harness/tla/compile/program.ts';
-import { parseConfig } from '../harness/tla/config/config.ts';
-import type { ConfigValue } from '../harness/tla/config/entries.ts';
-import { DiagnosticError, EvaluationError, FormatError } from '../harness/tla/diagnostic.ts';
-import { locateError } from '../harness/tla/explore/locate.ts';
-import { sceneOf } from '../harness/tla/explore/violation.ts';
-import { setHost, silentHost } from '../harness/tla/modules/host.ts';
-import { describeError } from '../harness/tla/report.ts';
-import { levelOf } from '../harness/tla/semantics/levels.ts';
-import { loadSpecification, type Specification } from '../harness/tla/specification.ts';
-import { showDiagnostic } from '../harness/tla/syntax/caret.ts';
-import { loadGrammar } from '../harness/tla/syntax/grammar.ts';
-import { readTrace } from '../harness/tla/trace/files.ts';
-import { judgeTrace } from '../harness/tla/trace/judge.ts';
-import { codeOf, useVocabulary } from '../harness/tla/values/intern.ts';
-import { fromItf } from '../harness/tla/values/itf.ts';
-import { showPretty } from '../harness/tla/values/print.ts';
-import type { Value } from '../harness/tla/values/value.ts';
+import {
+  type ConfigValue,
+  codeOf,
+  compileProgram,
+  DiagnosticError,
+  describeError,
+  EvaluationError,
+  FormatError,
+  fromItf,
+  judgeTrace,
+  levelOf,
+  loadGrammar,
+  loadSpecification,
+  locateError,
+  parseConfig,
+  readTrace,
+  type Specification,
+  sceneOf,
+  setHost,
+  showDiagnostic,
+  showPretty,
+  silentHost,
+  useVocabulary,
+  type Value,
+} from '../harness/tla/api.ts';
 import { inputOf as inputOfCheck } from './check/check-input.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';

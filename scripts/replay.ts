@@ -5,18 +5,20 @@
 
 import {
   accountsOfEvents,
+  type LeftOut,
+  lacksClock,
+  leftOut,
+  mermaid,
   replayEvents,
+  type Scene,
   sceneOfEvents,
-} from '../harness/conformance/checks/replay.ts';
-import { lacksClock, startClock } from '../harness/conformance/model/timed/clock-scope.ts';
-import { mermaid } from '../harness/conformance/report/mermaid.ts';
-import { spaceTime } from '../harness/conformance/report/space-time.ts';
-import type { Verdict } from '../harness/conformance/result/result.ts';
-import type { Scene } from '../harness/conformance/result/scene.ts';
-import { type LeftOut, leftOut } from '../harness/conformance/run/left-out-events.ts';
-import { variationLines } from '../harness/conformance/run/variation.ts';
+  spaceTime,
+  startClock,
+  type Verdict,
+  variationLines,
+} from '../harness/conformance/api.ts';
 import { printable } from '../harness/printable.ts';
-import type { Event } from '../harness/simulation/event.ts';
+import type { Event } from '../harness/simulation/api.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';

@@ -2,7 +2,7 @@
  * `lockstep run`: runs a cluster of a protocol on this machine, one process per node, until Ctrl-C.
  */
 import { randomUUID } from 'node:crypto';
-import type { World } from '../harness/simulation/world.ts';
+import type { World } from '../harness/simulation/api.ts';
 import type { NodeId } from '../impl/protocol.ts';
 import { diskRefused } from '../impl/runtime/node.ts';
 import {

@@ -9,7 +9,7 @@ import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
-import type { Failure } from '../harness/conformance/result/result.ts';
+import type { Failure } from '../harness/conformance/api.ts';
 import { filesBelow, textOf } from '../harness/files.ts';
 import { keyLine } from '../study/data-script.ts';
 import { type ScriptJob, scriptFor, type WrittenPage, writePages } from '../study/site.ts';

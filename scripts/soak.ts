@@ -1,8 +1,6 @@
 /** `lockstep soak`: long simulated runs under steady load and lasting faults, checked against the model's bounds. */
 
-import type { SoakOptions } from '../harness/conformance/checks/soak.ts';
-import { costTolerances } from '../harness/conformance/model/recorded.ts';
-import type { SoakResult } from '../harness/conformance/result/soak-result.ts';
+import { costTolerances, type SoakOptions, type SoakResult } from '../harness/conformance/api.ts';
 import { progressUnless } from './command/progress.ts';
 import { locateModel } from './models/located-model.ts';
 import { recorderOf } from './models/recorded-file.ts';

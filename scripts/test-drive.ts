@@ -4,7 +4,7 @@
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Verdict, worst } from '../harness/conformance/result/result.ts';
+import { type Verdict, worst } from '../harness/conformance/api.ts';
 import type { NodeId } from '../impl/protocol.ts';
 import { Cluster } from './cluster/cluster.ts';
 import type { FaultCounts } from './cluster/network-faults.ts';

@@ -5,9 +5,12 @@
  */
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
-import { checkResult } from '../harness/conformance/result/check-result.ts';
-import { isAsExpected, withExpectation } from '../harness/conformance/result/expectation.ts';
-import type { CheckResult } from '../harness/conformance/result/result.ts';
+import {
+  type CheckResult,
+  checkResult,
+  isAsExpected,
+  withExpectation,
+} from '../harness/conformance/api.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOfCheck, exitCodes, verdictOf } from './command/exit-codes.ts';
 import {

@@ -1,13 +1,16 @@
 /** `lockstep validate`: checks that a trace, or the logs of a service, is a behaviour of a specification. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { OnProgress } from '../harness/conformance/result/result.ts';
+import type { OnProgress } from '../harness/conformance/api.ts';
 import { ScratchFile } from '../harness/files.ts';
-import type { OpenedTrace } from '../harness/validation/logs/stored-trace.ts';
-import { type Emitted, emitTrace } from '../harness/validation/trace/emit.ts';
-import { TraceError } from '../harness/validation/trace/header.ts';
-import { validate as validateTrace } from '../harness/validation/trace/validate.ts';
-import type { ValidateResult } from '../harness/validation/trace/validate-result.ts';
+import {
+  type Emitted,
+  emitTrace,
+  type OpenedTrace,
+  TraceError,
+  type ValidateResult,
+  validate as validateTrace,
+} from '../harness/validation/api.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
 import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts';

@@ -1,11 +1,14 @@
 /** The text report of `analyze`: one section for each analysis. */
-import type { AnalysisResult } from '../../harness/conformance/analysis/analyze.ts';
-import type { Availability, Outage } from '../../harness/conformance/analysis/availability.ts';
-import type { ErrorPaths } from '../../harness/conformance/analysis/error-paths.ts';
-import type { Guarantees } from '../../harness/conformance/analysis/guarantees.ts';
-import type { Leaks } from '../../harness/conformance/analysis/leaks.ts';
-import type { ScalingCurve } from '../../harness/conformance/analysis/scaling.ts';
-import { rounded } from '../../harness/conformance/soak/explain.ts';
+import {
+  type AnalysisResult,
+  type Availability,
+  type ErrorPaths,
+  type Guarantees,
+  type Leaks,
+  type Outage,
+  rounded,
+  type ScalingCurve,
+} from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { colors, count, plain, plural, table } from '../command/output.ts';
 

@@ -4,11 +4,15 @@
  */
 import { resolve } from 'node:path';
 import { grammarFiles } from '../../harness/files.ts';
-import type { CheckOutcome } from '../../harness/tla/check.ts';
-import { describeOutcome, place } from '../../harness/tla/report.ts';
-import { loadModules } from '../../harness/tla/semantics/load.ts';
-import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
-import { type OutcomeJson, outcomeJson } from '../../harness/tla/trace/outcome-json.ts';
+import {
+  type CheckOutcome,
+  describeOutcome,
+  loadGrammar,
+  loadModules,
+  type OutcomeJson,
+  outcomeJson,
+  place,
+} from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, command, count, plain, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';

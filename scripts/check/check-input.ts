@@ -6,9 +6,7 @@
 import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, resolve } from 'node:path';
-import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
-import { defaultValue } from '../../harness/tla/pluscal/ast.ts';
-import { loadSpecification } from '../../harness/tla/specification.ts';
+import { DiagnosticError, defaultValue, loadSpecification } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { refuseIgnored } from '../command/ignored-flags.ts';

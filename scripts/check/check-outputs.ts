@@ -1,17 +1,17 @@
 /** The files that `lockstep check` writes beside its result: traces, graphs and states, in our formats and in TLC's. */
 import { appendFileSync, rmSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { Specification } from '../../harness/tla/specification.ts';
-import { writeTrace } from '../../harness/tla/trace/files.ts';
-import { writeGraph } from '../../harness/tla/trace/graph.ts';
 import {
   behaviourModule,
   counterexampleGraph,
   counterexampleModule,
   dotGraph,
+  type Specification,
   stateList,
-} from '../../harness/tla/trace/tlc-files.ts';
-import type { Value } from '../../harness/tla/values/value.ts';
+  type Value,
+  writeGraph,
+  writeTrace,
+} from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { before, tooLate } from '../engine/deadline.ts';

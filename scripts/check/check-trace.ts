@@ -4,13 +4,15 @@ import {
   DiagnosticError,
   EvaluationError,
   FormatError,
+  judgeTrace,
+  loadSpecification,
   orError,
-} from '../../harness/tla/diagnostic.ts';
-import { setHost, silentHost } from '../../harness/tla/modules/host.ts';
-import { refuseStale } from '../../harness/tla/pluscal/stale.ts';
-import { loadSpecification, type Specification } from '../../harness/tla/specification.ts';
-import { readTrace } from '../../harness/tla/trace/files.ts';
-import { judgeTrace } from '../../harness/tla/trace/judge.ts';
+  readTrace,
+  refuseStale,
+  type Specification,
+  setHost,
+  silentHost,
+} from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, plain, print, printJson } from '../command/output.ts';

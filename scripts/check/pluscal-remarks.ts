@@ -1,6 +1,5 @@
 /** The remarks of `check` on a PlusCal algorithm whose translation is missing or stale: which of the two was checked. */
-import { findAlgorithm } from '../../harness/tla/pluscal/algorithm.ts';
-import type { Specification } from '../../harness/tla/specification.ts';
+import { findAlgorithm, type Specification } from '../../harness/tla/api.ts';
 import { command } from '../command/output.ts';
 
 export function translateCommand(file: string): string {

@@ -3,7 +3,7 @@
  * these texts with regular expressions, so their punctuation is part of the format.
  */
 import { basename } from 'node:path';
-import type { Span } from '../../harness/tla/syntax/ast.ts';
+import type { Span } from '../../harness/tla/api.ts';
 import { plain, print } from '../command/output.ts';
 import { codes } from '../tlc/messages.ts';
 

@@ -5,12 +5,15 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import type { Diagnostic } from '../../harness/tla/diagnostic.ts';
-import type { SearchProgress, SearchResult } from '../../harness/tla/explore/breadth-first.ts';
-import type { CheckObserver } from '../../harness/tla/observer.ts';
-import type { Definition } from '../../harness/tla/semantics/ir.ts';
-import type { Specification } from '../../harness/tla/specification.ts';
-import type { OutcomeJson } from '../../harness/tla/trace/outcome-json.ts';
+import type {
+  CheckObserver,
+  Definition,
+  Diagnostic,
+  OutcomeJson,
+  SearchProgress,
+  SearchResult,
+  Specification,
+} from '../../harness/tla/api.ts';
 import { commandErrorOf } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import type { EngineRun } from '../engine/engine.ts';

@@ -1,10 +1,13 @@
 /** Writes the statistics of a search in TLC's `-tool` format: initial states, progress and coverage. */
-import { IncompleteError } from '../../harness/tla/diagnostic.ts';
-import type { SearchProgress, SearchResult } from '../../harness/tla/explore/breadth-first.ts';
-import type { Definition } from '../../harness/tla/semantics/ir.ts';
-import { definitionLevel } from '../../harness/tla/semantics/levels.ts';
-import type { Specification } from '../../harness/tla/specification.ts';
-import type { Span } from '../../harness/tla/syntax/ast.ts';
+import {
+  type Definition,
+  definitionLevel,
+  IncompleteError,
+  type SearchProgress,
+  type SearchResult,
+  type Span,
+  type Specification,
+} from '../../harness/tla/api.ts';
 import { count } from '../command/output.ts';
 import { identifier, moduleLocation, printMessage, timestamp } from './tool-format.ts';
 

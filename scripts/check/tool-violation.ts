@@ -2,19 +2,26 @@
  * Writes a counterexample in TLC's `-tool` format. The error message starts with TLC's sentence and
  * continues with the engine's explanation. One message for each state follows.
  */
-import type { CheckOutcome, Counterexample } from '../../harness/tla/check.ts';
-import { variableOrder } from '../../harness/tla/explore/variable-order.ts';
-import type { Violation } from '../../harness/tla/explore/violation.ts';
-import { withHost } from '../../harness/tla/modules/host.ts';
-import { describeOutcome, place } from '../../harness/tla/report.ts';
-import type { Definition } from '../../harness/tla/semantics/ir.ts';
-import { resolveOverride } from '../../harness/tla/semantics/override.ts';
-import type { Specification } from '../../harness/tla/specification.ts';
-import type { Span } from '../../harness/tla/syntax/ast.ts';
-import { labelTrace, type TraceState } from '../../harness/tla/trace/label.ts';
-import { codeOf } from '../../harness/tla/values/intern.ts';
-import { show, showPretty } from '../../harness/tla/values/print.ts';
-import { Tag, type Value } from '../../harness/tla/values/value.ts';
+import {
+  type CheckOutcome,
+  type Counterexample,
+  codeOf,
+  type Definition,
+  describeOutcome,
+  labelTrace,
+  place,
+  resolveOverride,
+  type Span,
+  type Specification,
+  show,
+  showPretty,
+  Tag,
+  type TraceState,
+  type Value,
+  type Violation,
+  variableOrder,
+  withHost,
+} from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import {
   identifier,

@@ -4,9 +4,12 @@
  * so a violation is never recorded automatically.
  */
 import type { ts } from 'ts-morph';
-import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
-import { type Compiler, loadCompiler } from '../../harness/conformance/mutants/patch.ts';
-import type { CheckResult } from '../../harness/conformance/result/result.ts';
+import {
+  type CheckResult,
+  type Compiler,
+  loadCompiler,
+  withImports,
+} from '../../harness/conformance/api.ts';
 import { textOf } from '../../harness/files.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { recorderOf } from '../models/recorded-file.ts';

@@ -4,10 +4,13 @@
  */
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import type { Model } from '../../harness/conformance/model/model.ts';
-import { emptyDisk } from '../../harness/simulation/disk.ts';
-import { openOperation } from '../../harness/simulation/history.ts';
-import type { RecordedOperation, World } from '../../harness/simulation/world.ts';
+import type { Model } from '../../harness/conformance/api.ts';
+import {
+  emptyDisk,
+  openOperation,
+  type RecordedOperation,
+  type World,
+} from '../../harness/simulation/api.ts';
 import type { NodeId, Outcome, Protocol } from '../../impl/protocol.ts';
 import { entryOf } from '../../impl/runtime/folder.ts';
 import type { Ports } from '../../impl/runtime/node.ts';

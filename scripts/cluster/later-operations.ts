@@ -1,6 +1,5 @@
 /** The operations that a workload offers only after others, such as a read of what was written. They are found in simulated runs. */
-import type { Model } from '../../harness/conformance/model/model.ts';
-import { offersOf } from '../../harness/conformance/replay/offers.ts';
+import { type Model, offersOf } from '../../harness/conformance/api.ts';
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
 
 export interface Example {

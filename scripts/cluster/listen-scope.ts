@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, renameSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
-import type { Model } from '../../harness/conformance/model/model.ts';
+import type { Model } from '../../harness/conformance/api.ts';
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
 import { type Address, thisMachine } from '../../impl/runtime/connection.ts';
 import { cryptography } from '../../impl/runtime/listeners/cryptography.ts';

@@ -2,7 +2,7 @@
  * The parent's handle on a node process, which it starts, queries, kills with SIGKILL and restarts.
  * node-process.ts defines the messages.
  */
-import { clientCrashed } from '../../harness/simulation/history.ts';
+import { clientCrashed } from '../../harness/simulation/api.ts';
 import type { NodeId, Outcome } from '../../impl/protocol.ts';
 import type { Ports } from '../../impl/runtime/node.ts';
 import type { FaultCounts } from './network-faults.ts';

@@ -1,5 +1,5 @@
 /** Polls the nodes' states, and delivers the inputs that the model's `operator` requests. */
-import type { World } from '../../harness/simulation/world.ts';
+import type { World } from '../../harness/simulation/api.ts';
 import type { Cluster } from './cluster.ts';
 
 const millis = 100;

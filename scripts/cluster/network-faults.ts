@@ -2,7 +2,7 @@
  * Network faults (loss, delay, duplication), injected in the sending node. Only faults that the
  * model tolerates are injected, and links that the model assumes reliable stay reliable.
  */
-import type { Scope } from '../../harness/conformance/model/model.ts';
+import type { Scope } from '../../harness/conformance/api.ts';
 import type { Envelope, NodeId } from '../../impl/protocol.ts';
 
 /** The probability of each fault per message, from 0 to 1. */

@@ -3,7 +3,7 @@
  * process may be reused for several clusters, each with a new folder.
  */
 
-import { redirectWarnings } from '../../harness/conformance/model/validation/invalid-model.ts';
+import { redirectWarnings } from '../../harness/conformance/api.ts';
 import type { NodeId, Outcome, Protocol } from '../../impl/protocol.ts';
 import type { Address } from '../../impl/runtime/connection.ts';
 import { DataFolderError } from '../../impl/runtime/identity.ts';

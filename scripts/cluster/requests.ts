@@ -2,7 +2,7 @@
  * Handles the requests of `lockstep call` in a running cluster: a client operation, an operator
  * command, or a status query.
  */
-import type { World } from '../../harness/simulation/world.ts';
+import type { World } from '../../harness/simulation/api.ts';
 import type { NodeId } from '../../impl/protocol.ts';
 import { CommandError, commandErrorOf } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';

@@ -1,5 +1,5 @@
 /** The settings of a real run: the model's `run`, with defaults from its `replay` scope. */
-import type { Model, RunScope } from '../../harness/conformance/model/model.ts';
+import type { Model, RunScope } from '../../harness/conformance/api.ts';
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
 import { fixedOptionsOf, optionChanges } from '../../impl/runtime/fixed-options.ts';
 import { haveSameNodes } from '../../impl/runtime/identity.ts';

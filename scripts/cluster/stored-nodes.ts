@@ -1,5 +1,5 @@
 /** What `lockstep run` learns from the nodes' folders before it starts any node. Nothing here changes a folder. */
-import type { Model } from '../../harness/conformance/model/model.ts';
+import type { Model } from '../../harness/conformance/api.ts';
 import type { NodeId } from '../../impl/protocol.ts';
 import { systemCalls } from '../../impl/runtime/file-calls.ts';
 import {

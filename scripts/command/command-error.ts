@@ -3,7 +3,7 @@
  * one sentence with a hint, without a stack trace. Any other exception is a bug in Lockstep.
  */
 
-import { InvalidModelError } from '../../harness/conformance/model/validation/invalid-model.ts';
+import { InvalidModelError } from '../../harness/conformance/api.ts';
 import { InputError, ProjectFileError, type Refusal } from '../../harness/project-file-error.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 

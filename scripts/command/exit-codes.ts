@@ -3,8 +3,7 @@
  * 1.7.4), so that scripts written for TLC keep working. 64 to 70 are BSD's sysexits, 130 is the
  * shell's, and 2 to 4 are Lockstep's own. No other file defines an exit code.
  */
-import { isAsExpected } from '../../harness/conformance/result/expectation.ts';
-import type { CheckResult, Verdict } from '../../harness/conformance/result/result.ts';
+import { type CheckResult, isAsExpected, type Verdict } from '../../harness/conformance/api.ts';
 
 export const exitCodes = {
   ok: 0,

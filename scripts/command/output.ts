@@ -7,7 +7,7 @@ import { writeSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import Table from 'cli-table3';
 import pc from 'picocolors';
-import type { Verdict } from '../../harness/conformance/result/result.ts';
+import type { Verdict } from '../../harness/conformance/api.ts';
 import { printable, printableLines } from '../../harness/printable.ts';
 
 const colourful =

@@ -2,7 +2,7 @@
  * A progress line with the count, rate and remaining time. It overwrites itself on a terminal and
  * prints nothing otherwise, so that log files contain only results.
  */
-import type { OnProgress, Progress } from '../../harness/conformance/result/result.ts';
+import type { OnProgress, Progress } from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { count, duration } from './output.ts';
 

@@ -1,5 +1,5 @@
 /** The summary line of a model-checking run, for both the engine and TLC. */
-import type { Verdict } from '../../harness/conformance/result/result.ts';
+import type { Verdict } from '../../harness/conformance/api.ts';
 import { bracket, count, duration, plain } from './output.ts';
 
 export interface SearchFigures {

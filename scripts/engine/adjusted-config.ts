@@ -3,9 +3,7 @@
  * an invariant given as an expression, a module that extends the specification and defines it. No
  * file is written.
  */
-import { parseConfig } from '../../harness/tla/config/config.ts';
-import type { FileResolver } from '../../harness/tla/resolver.ts';
-import type { Span } from '../../harness/tla/syntax/ast.ts';
+import { type FileResolver, parseConfig, type Span } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 

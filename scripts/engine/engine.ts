@@ -3,28 +3,30 @@
  * the input are returned as results, with TLC's exit code and a location. Nothing here prints.
  */
 import { basename, dirname, join } from 'node:path';
-import { checkResult } from '../../harness/conformance/result/check-result.ts';
-import type { CheckResult, OnProgress } from '../../harness/conformance/result/result.ts';
+import { type CheckResult, checkResult, type OnProgress } from '../../harness/conformance/api.ts';
 import { fileResolver, grammarFiles, locateConfig } from '../../harness/files.ts';
-import { type CheckOptions, type CheckOutcome, check } from '../../harness/tla/check.ts';
 import {
+  type CheckOptions,
+  type CheckOutcome,
+  check,
+  checkInductive,
+  type Diagnostic,
+  DiagnosticError,
   describeDiagnostics,
   exitCodeOfDiagnostics,
-} from '../../harness/tla/describe-diagnostics.ts';
-import { type Diagnostic, DiagnosticError } from '../../harness/tla/diagnostic.ts';
-import { type LoadedSpec, loadSpec } from '../../harness/tla/engine.ts';
-import type { SearchProgress } from '../../harness/tla/explore/breadth-first.ts';
-import { checkInductive, type Induction } from '../../harness/tla/induction.ts';
-import type { Host } from '../../harness/tla/modules/host.ts';
-import { limitAllowance } from '../../harness/tla/partial-liveness.ts';
-import type { FileResolver } from '../../harness/tla/resolver.ts';
-import type { Spec } from '../../harness/tla/spec.ts';
-import {
+  type FileResolver,
+  type Host,
+  type Induction,
+  type LoadedSpec,
+  limitAllowance,
+  loadGrammar,
+  loadSpec,
   loadSpecification,
+  type SearchProgress,
+  type Spec,
   type Specification,
   type SpecificationFiles,
-} from '../../harness/tla/specification.ts';
-import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+} from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { count, leaveBrokenStream } from '../command/output.ts';
 import { library, rootModule, shortPath } from '../repository.ts';

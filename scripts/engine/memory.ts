@@ -4,7 +4,7 @@
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Memory } from '../../harness/tla/explore/limits.ts';
+import type { Memory } from '../../harness/tla/api.ts';
 
 /**
  * Fractions of the heap limit: the usage that triggers a collection, and the usage after it that

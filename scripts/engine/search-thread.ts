@@ -2,10 +2,13 @@
 import { on } from 'node:events';
 import { parentPort } from 'node:worker_threads';
 import { grammarFiles } from '../../harness/files.ts';
-import type { Opening } from '../../harness/tla/parallel/pool.ts';
-import { serve } from '../../harness/tla/parallel/worker.ts';
-import { loadSpecification, type Specification } from '../../harness/tla/specification.ts';
-import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import {
+  loadGrammar,
+  loadSpecification,
+  type Opening,
+  type Specification,
+  serve,
+} from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { memory } from './memory.ts';

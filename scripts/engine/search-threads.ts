@@ -9,8 +9,7 @@ import {
   receiveMessageOnPort,
   Worker,
 } from 'node:worker_threads';
-import type { Channel, Threads } from '../../harness/tla/parallel/threads.ts';
-import type { SpecificationFiles } from '../../harness/tla/specification.ts';
+import type { Channel, SpecificationFiles, Threads } from '../../harness/tla/api.ts';
 import { root } from '../repository.ts';
 
 /** The files of a specification as the main thread read them, so that an edit during the search changes nothing. */

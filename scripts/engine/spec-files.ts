@@ -6,9 +6,7 @@ import { constants, existsSync, mkdirSync, realpathSync, writeFileSync } from 'n
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { readBytes, readData } from '../../harness/files.ts';
 import { InputError } from '../../harness/project-file-error.ts';
-import { EvaluationError } from '../../harness/tla/diagnostic.ts';
-import { FileError } from '../../harness/tla/modules/file-access.ts';
-import type { Host, WriteMode } from '../../harness/tla/modules/host.ts';
+import { EvaluationError, FileError, type Host, type WriteMode } from '../../harness/tla/api.ts';
 
 export interface FilePermissions {
   /** Files and folders that may be read besides the working folder. */

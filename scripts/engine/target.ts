@@ -4,8 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { Model } from '../../harness/conformance/model/model.ts';
-import type { Expected } from '../../harness/conformance/result/expectation.ts';
+import type { Expected, Model } from '../../harness/conformance/api.ts';
 import { configBeside, configsIn, locateConfig, locateModule } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { isStoredCorpus, type StoredCorpus } from '../../harness/conformance/fuzz/stored-corpus.ts';
+import { isStoredCorpus, type StoredCorpus } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { fileNameOf, readJson } from '../replay/failure-file.ts';

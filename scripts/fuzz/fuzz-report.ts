@@ -1,7 +1,6 @@
 /** The lines that say how much a search has covered. */
 
-import { noSpecificationRemark } from '../../harness/conformance/model/no-specification.ts';
-import type { FuzzResult } from '../../harness/conformance/result/fuzz-result.ts';
+import { type FuzzResult, noSpecificationRemark } from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { colors, count, duration, inLines, plural } from '../command/output.ts';
 

@@ -5,11 +5,11 @@
 import {
   type FuzzJob,
   type FuzzProgress,
+  type FuzzRound,
+  FuzzTally,
+  type StoredCorpus,
   seedOfProcess,
-} from '../../harness/conformance/checks/fuzz.ts';
-import type { StoredCorpus } from '../../harness/conformance/fuzz/stored-corpus.ts';
-import type { FuzzRound } from '../../harness/conformance/fuzz/tally.ts';
-import { FuzzTally } from '../../harness/conformance/fuzz/tally.ts';
+} from '../../harness/conformance/api.ts';
 import { count } from '../command/output.ts';
 import type { ProgressLine } from '../command/progress.ts';
 import { type FailureFlags, PendingFailures } from '../verify/failure-output.ts';

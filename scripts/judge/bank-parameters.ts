@@ -1,17 +1,15 @@
 /** The parameters of Jepsen's bank test that a history does not record: the total, and whether balances may be negative. */
-import type { History } from '../../harness/consistency/history.ts';
 import {
+  type AnyObject,
+  type Balances,
   checkQuickly,
-  partitions,
-} from '../../harness/consistency/linearizability/linearizability.ts';
-import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
-import type { Balances } from '../../harness/consistency/objects/bank.ts';
-import {
+  type History,
   openingReads,
+  partitions,
   readsIn,
   totalOf,
   wrongRead,
-} from '../../harness/consistency/objects/lost-money.ts';
+} from '../../harness/consistency/api.ts';
 import { type HistoryReport, undecided, withRemarks } from './history-report.ts';
 import { parsedInitial } from './initial-objects.ts';
 import type { LevelOptions } from './judge-transactions.ts';

@@ -2,9 +2,7 @@
  * Chooses the checker for a history: a sequential object (judge-object.ts), a replicated data type (judge-replicated.ts)
  * or unique identifiers. Transactions have no object and are checked against isolation levels (judge-transactions.ts).
  */
-import { isTransactional } from '../../harness/consistency/formats/jepsen-transactions.ts';
-import { startOf } from '../../harness/consistency/formats/source.ts';
-import { vocabularies } from '../../harness/consistency/formats/vocabulary.ts';
+import { isTransactional, startOf, vocabularies } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import type { HistoryReport } from './history-report.ts';

@@ -2,11 +2,7 @@
  * `lockstep judge --convert`: prints a history in another format, or reports what that format
  * cannot represent.
  */
-import {
-  formatHistory,
-  formatTransactions,
-} from '../../harness/consistency/formats/history-text.ts';
-import { vocabularies } from '../../harness/consistency/formats/vocabulary.ts';
+import { formatHistory, formatTransactions, vocabularies } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { type JudgeOptions, ofTransactions } from './check-history.ts';

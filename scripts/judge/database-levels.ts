@@ -2,8 +2,7 @@
  * Databases use some of our level names for weaker levels. A history that violates the named level, and satisfies the weaker
  * one, probably shows no bug. docs/consistency-levels.md has the whole table.
  */
-import type { LevelName } from '../../harness/consistency/levels.ts';
-import type { Judgement } from '../../harness/consistency/transactions/judge.ts';
+import type { Judgement, LevelName } from '../../harness/consistency/api.ts';
 
 /** For each name, the stronger meaning first. */
 const meanings: readonly { name: LevelName; means: LevelName; fact: string }[] = [

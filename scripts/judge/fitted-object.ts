@@ -2,10 +2,12 @@
  * Adapts an object to a history: one object per key, a set as a whole, or a bank with the history's
  * accounts.
  */
-import type { History } from '../../harness/consistency/history.ts';
-import type { Balances } from '../../harness/consistency/objects/bank.ts';
-import { fitted } from '../../harness/consistency/objects/fitted.ts';
-import { unopenedBank } from '../../harness/consistency/objects/unopened-bank.ts';
+import {
+  type Balances,
+  fitted,
+  type History,
+  unopenedBank,
+} from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import type { Judged } from './objects.ts';

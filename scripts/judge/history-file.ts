@@ -2,18 +2,18 @@
  * Reads the history of an object from its files. The format is detected unless --format is given.
  * Errors name their line.
  */
-import type { Fault } from '../../harness/consistency/faults.ts';
-import type { FormatProblem } from '../../harness/consistency/formats/format-problem.ts';
 import {
   detectFormat,
+  type Fault,
   type FormatName,
+  type FormatProblem,
   formatNames,
+  type History,
   meaningOf,
   readRecording,
-} from '../../harness/consistency/formats/read-history.ts';
-import { withPlainReplies } from '../../harness/consistency/formats/replies.ts';
-import type { Vocabulary } from '../../harness/consistency/formats/vocabulary.ts';
-import type { History } from '../../harness/consistency/history.ts';
+  type Vocabulary,
+  withPlainReplies,
+} from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import type { HistorySource } from './history-source.ts';

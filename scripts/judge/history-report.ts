@@ -1,5 +1,5 @@
 /** The result of checking a history, in the form that `judge` and `test-drive` print. */
-import type { Verdict } from '../../harness/conformance/result/result.ts';
+import type { Verdict } from '../../harness/conformance/api.ts';
 import { flagOf } from '../command/ignored-flags.ts';
 
 export interface HistoryReport {

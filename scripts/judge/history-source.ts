@@ -1,9 +1,13 @@
 /** Resolves the arguments of `judge` to files: files themselves, `-` for standard input, or a store folder. */
 import { readdirSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { mentionsRecord, withoutPrefixes } from '../../harness/consistency/formats/log-prefix.ts';
-import { detectFormat } from '../../harness/consistency/formats/read-history.ts';
-import { type TextFile, textFile } from '../../harness/consistency/formats/source.ts';
+import {
+  detectFormat,
+  mentionsRecord,
+  type TextFile,
+  textFile,
+  withoutPrefixes,
+} from '../../harness/consistency/api.ts';
 import { readData, readPieces } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';

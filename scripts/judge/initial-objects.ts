@@ -2,22 +2,25 @@
  * The built-in objects, each created from its initial state (--initial, as JSON). Each entry
  * describes the value it accepts, and that description is the error message for an invalid value.
  */
-import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
-import { bank } from '../../harness/consistency/objects/bank.ts';
-import { casRegister } from '../../harness/consistency/objects/cas-register.ts';
-import { counter } from '../../harness/consistency/objects/counter.ts';
-import { fencingLock } from '../../harness/consistency/objects/fencing-lock.ts';
-import { keyValueStore } from '../../harness/consistency/objects/kv.ts';
-import { lock } from '../../harness/consistency/objects/lock.ts';
-import { log } from '../../harness/consistency/objects/log.ts';
-import { mutex } from '../../harness/consistency/objects/mutex.ts';
-import { priorityQueue } from '../../harness/consistency/objects/priority-queue.ts';
-import { queue } from '../../harness/consistency/objects/queue.ts';
-import { register } from '../../harness/consistency/objects/register.ts';
-import { set, snapshotSet } from '../../harness/consistency/objects/set.ts';
-import { stack } from '../../harness/consistency/objects/stack.ts';
-import type { Value } from '../../harness/consistency/objects/value.ts';
-import { contentKey } from '../../harness/consistency/plain.ts';
+import {
+  type AnyObject,
+  bank,
+  casRegister,
+  contentKey,
+  counter,
+  fencingLock,
+  keyValueStore,
+  lock,
+  log,
+  mutex,
+  priorityQueue,
+  queue,
+  register,
+  set,
+  snapshotSet,
+  stack,
+  type Value,
+} from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 

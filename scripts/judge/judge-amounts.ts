@@ -2,15 +2,19 @@
  * The levels of banks and counters below linearizability: `--level jepsen`, the conditions of Jepsen's own checkers, which
  * need no search, and a bank's snapshot isolation.
  */
-import type { Recording } from '../../harness/consistency/formats/ndjson.ts';
-import type { History, Operation } from '../../harness/consistency/history.ts';
-import { explainViolation } from '../../harness/consistency/linearizability/explain.ts';
-import { checkQuickly } from '../../harness/consistency/linearizability/linearizability.ts';
-import { checkSerializable } from '../../harness/consistency/linearizability/serial-order.ts';
-import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
-import type { Finding } from '../../harness/consistency/replicated/convergence.ts';
-import { listOperations } from '../../harness/consistency/report-text.ts';
-import { problemText, validateHistory } from '../../harness/consistency/validate.ts';
+import {
+  type AnyObject,
+  checkQuickly,
+  checkSerializable,
+  explainViolation,
+  type Finding,
+  type History,
+  listOperations,
+  type Operation,
+  problemText,
+  type Recording,
+  validateHistory,
+} from '../../harness/consistency/api.ts';
 import type { HistoryReport } from './history-report.ts';
 import { reportOf } from './judge-findings.ts';
 import { type LevelOptions, limitsOf } from './judge-transactions.ts';

@@ -1,13 +1,13 @@
 /** The checks of `lockstep judge` that need no search: eventual consistency of sets and counters, unique identifiers and echoes. */
-import { checkEchoes } from '../../harness/consistency/collections/echoes.ts';
-import { checkUniqueIds } from '../../harness/consistency/collections/unique-ids.ts';
-import type { Recording } from '../../harness/consistency/formats/ndjson.ts';
-import { vocabularies } from '../../harness/consistency/formats/vocabulary.ts';
-import type { History } from '../../harness/consistency/history.ts';
 import {
   checkConvergence,
+  checkEchoes,
+  checkUniqueIds,
   type Finding,
-} from '../../harness/consistency/replicated/convergence.ts';
+  type History,
+  type Recording,
+  vocabularies,
+} from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { count, duration, plural } from '../command/output.ts';

@@ -3,13 +3,13 @@
  * whole history was checked again with it and is linearizable.
  */
 
-import { vocabularies } from '../../harness/consistency/formats/vocabulary.ts';
-import type { History } from '../../harness/consistency/history.ts';
 import {
   checkLinearizable,
+  type History,
   type Verdict,
   type Violation,
-} from '../../harness/consistency/linearizability/linearizability.ts';
+  vocabularies,
+} from '../../harness/consistency/api.ts';
 import { command } from '../command/output.ts';
 import { fittedTo } from './fitted-object.ts';
 import { initialObjects, parsedInitial } from './initial-objects.ts';

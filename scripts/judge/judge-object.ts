@@ -3,22 +3,21 @@
  * object. The format is detected unless --format is given. A violation is reported as text, as JSON
  * (--json) or as a picture (--html).
  */
-import type { Fault } from '../../harness/consistency/faults.ts';
-import type { Recording } from '../../harness/consistency/formats/ndjson.ts';
-import type { History } from '../../harness/consistency/history.ts';
-import { explainContradiction } from '../../harness/consistency/linearizability/explain.ts';
-import {
-  checkLinearizable,
-  type Unknown,
-  type Verdict,
-} from '../../harness/consistency/linearizability/linearizability.ts';
 import {
   type Contradiction,
+  checkLinearizable,
+  drawViolation,
+  explainContradiction,
+  type Fault,
+  type History,
+  type Recording,
+  registerLevels,
   shrinkViolation,
-} from '../../harness/consistency/linearizability/shrink.ts';
-import { drawViolation } from '../../harness/consistency/pictures/linearizability-page.ts';
-import { registerLevels } from '../../harness/consistency/registers/register-levels.ts';
-import { type Untied, untied } from '../../harness/consistency/ties.ts';
+  type Unknown,
+  type Untied,
+  untied,
+  type Verdict,
+} from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { duration, plain, plural } from '../command/output.ts';

@@ -3,33 +3,27 @@
  * of a key-value store satisfies, from the session guarantees to linearizability. `--level staleness` takes a bound:
  * `staleness=2` in versions, `staleness=50t` in the history's units of time.
  */
-import { countdown } from '../../harness/consistency/budget.ts';
-import type { Fault } from '../../harness/consistency/faults.ts';
-import type { History } from '../../harness/consistency/history.ts';
-import { frontierOf } from '../../harness/consistency/levels.ts';
-import { explainContradiction } from '../../harness/consistency/linearizability/explain.ts';
 import {
+  type AnyObject,
   type Contradiction,
-  shrinkViolation,
-} from '../../harness/consistency/linearizability/shrink.ts';
-import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
-import { drawViolation } from '../../harness/consistency/pictures/linearizability-page.ts';
-import { drawShown } from '../../harness/consistency/pictures/transactions-page.ts';
-import {
+  countdown,
+  drawShown,
+  drawViolation,
+  explainContradiction,
+  type Fault,
+  frontierOf,
+  type History,
   judgeRegisters,
-  type RegisterJudgement,
-  type RegisterVerdict,
-} from '../../harness/consistency/registers/judge.ts';
-import {
-  type RegisterLevel,
-  registerLevels,
-} from '../../harness/consistency/registers/register-levels.ts';
-import {
   judgeStaleness,
+  lostWrites,
+  lostWritesText,
+  type RegisterJudgement,
+  type RegisterLevel,
+  type RegisterVerdict,
+  registerLevels,
   type StalenessBound,
-} from '../../harness/consistency/registers/staleness-bound.ts';
-import { lostWrites } from '../../harness/consistency/transactions/lost-writes.ts';
-import { lostWritesText } from '../../harness/consistency/transactions/summary.ts';
+  shrinkViolation,
+} from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, duration, plural, table } from '../command/output.ts';

@@ -3,16 +3,17 @@
  * eventual consistency, and with `--level causal` also causal consistency. The history must be
  * ndjson and list the updates that each operation saw (replicated-history.ts).
  */
-import { type Recording, readNdjson } from '../../harness/consistency/formats/ndjson.ts';
-import { detectFormat } from '../../harness/consistency/formats/read-history.ts';
-import { startOf } from '../../harness/consistency/formats/source.ts';
 import {
   describeReplicated,
+  detectFormat,
+  explainVisibility,
   judgeReplicated,
+  type Recording,
   type ReplicatedName,
+  readNdjson,
   replicatedTypes,
-} from '../../harness/consistency/replicated/replicated-history.ts';
-import { explainVisibility } from '../../harness/consistency/replicated/visibility.ts';
+  startOf,
+} from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { duration, plural } from '../command/output.ts';

@@ -3,40 +3,30 @@
  * It reports the strongest satisfied and the weakest violated levels, with a witness.
  * Without --level it checks the strongest level, so anything weaker is a violation.
  */
-import type { Fault } from '../../harness/consistency/faults.ts';
-import {
-  readTransactionRecording,
-  type TransactionRecording,
-} from '../../harness/consistency/formats/jepsen-transactions.ts';
-import {
-  frontierOf,
-  type LevelName,
-  transactionalLevels,
-} from '../../harness/consistency/levels.ts';
-import { drawTransactions } from '../../harness/consistency/pictures/transactions-page.ts';
-import {
-  type ElleLevel,
-  elleLevel,
-  verdictOn,
-} from '../../harness/consistency/transactions/elle-levels.ts';
-import { explainWitness } from '../../harness/consistency/transactions/explain.ts';
-import { explainLevel } from '../../harness/consistency/transactions/explain-level.ts';
-import {
-  unwrittenValue,
-  withFirstValue,
-} from '../../harness/consistency/transactions/first-values.ts';
-import {
-  type Judgement,
-  judgeTransactions,
-  type LevelVerdict,
-} from '../../harness/consistency/transactions/judge.ts';
-import { lostWrites } from '../../harness/consistency/transactions/lost-writes.ts';
 import {
   anomalyText,
   countAnomalies,
+  drawTransactions,
+  type ElleLevel,
+  elleLevel,
+  explainLevel,
+  explainWitness,
+  type Fault,
+  frontierOf,
+  type Judgement,
+  judgeTransactions,
+  type LevelName,
+  type LevelVerdict,
+  lostWrites,
   lostWritesText,
-} from '../../harness/consistency/transactions/summary.ts';
-import type { TransactionalHistory } from '../../harness/consistency/transactions/transactions.ts';
+  readTransactionRecording,
+  type TransactionalHistory,
+  type TransactionRecording,
+  transactionalLevels,
+  unwrittenValue,
+  verdictOn,
+  withFirstValue,
+} from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, command, duration, plural, table } from '../command/output.ts';

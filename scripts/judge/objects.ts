@@ -1,11 +1,9 @@
 /** Resolves `--object`: a built-in object by name, or a user's object by its file. */
 import { dirname, resolve } from 'node:path';
-import { tlaObject } from '../../harness/conformance/model/tla-object.ts';
-import { type Vocabulary, vocabularies } from '../../harness/consistency/formats/vocabulary.ts';
-import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
+import { tlaObject } from '../../harness/conformance/api.ts';
+import { type AnyObject, type Vocabulary, vocabularies } from '../../harness/consistency/api.ts';
 import { configBeside, locateModule, textOf } from '../../harness/files.ts';
-import { describeDiagnostics } from '../../harness/tla/describe-diagnostics.ts';
-import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
+import { DiagnosticError, describeDiagnostics } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { loadSpecText } from '../engine/engine.ts';

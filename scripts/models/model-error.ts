@@ -4,21 +4,23 @@
  */
 import { basename } from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
-import { placesIn } from '../../harness/conformance/lib/stack-places.ts';
-import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
-import { remarksOnRecords } from '../../harness/conformance/mapping/record-or-function.ts';
-import { InvalidModelError } from '../../harness/conformance/model/validation/invalid-model.ts';
-import { PatchError } from '../../harness/conformance/mutants/patch.ts';
+import {
+  InvalidModelError,
+  MappingError,
+  PatchError,
+  placesIn,
+  remarksOnRecords,
+} from '../../harness/conformance/api.ts';
 import { configsIn, textOf } from '../../harness/files.ts';
 import { ProjectFileError } from '../../harness/project-file-error.ts';
 import { loadFor } from '../../harness/project-paths.ts';
-import { ProgramError } from '../../harness/simulation/program-error.ts';
-import { createWorld } from '../../harness/simulation/start.ts';
+import { createWorld, ProgramError } from '../../harness/simulation/api.ts';
 import {
+  DiagnosticError,
   describeDiagnostics,
+  EvaluationError,
   exitCodeOfDiagnostics,
-} from '../../harness/tla/describe-diagnostics.ts';
-import { DiagnosticError, EvaluationError } from '../../harness/tla/diagnostic.ts';
+} from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { type ExitCode, exitCodes } from '../command/exit-codes.ts';
 import type { LocatedModel } from './located-model.ts';

@@ -3,7 +3,7 @@
  * `@spec Module!Action` in them, and what these import in turn. Without a specification, it is all of them.
  */
 import { join } from 'node:path';
-import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
+import { withImports } from '../../harness/conformance/api.ts';
 import { textOf } from '../../harness/files.ts';
 
 /** Paths of files in `folder` and beside it, sorted; `model`: the name of the file in it that exports the model. */

@@ -6,8 +6,7 @@
 import Module from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { placesIn } from '../../harness/conformance/lib/stack-places.ts';
-import { InvalidModelError } from '../../harness/conformance/model/validation/invalid-model.ts';
+import { InvalidModelError, placesIn } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { readText, shortPath } from '../repository.ts';

@@ -1,6 +1,6 @@
 /** Rewrites a model's generated file `recorded.ts`, for the commands that have `--update`. */
 import { dirname, extname, join } from 'node:path';
-import type { Recorded } from '../../harness/conformance/model/recorded.ts';
+import type { Recorded } from '../../harness/conformance/api.ts';
 import { textOf } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';

@@ -9,10 +9,7 @@ import { dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { resolve as resolveImport } from 'import-meta-resolve';
 import { transform } from 'sucrase';
-import {
-  mayHaveExportList,
-  withSingleExports,
-} from '../../harness/conformance/mutants/export-lists.ts';
+import { mayHaveExportList, withSingleExports } from '../../harness/conformance/api.ts';
 import { readSource } from '../../harness/files.ts';
 
 type Loader = (module: { _compile(code: string, file: string): void }, file: string) => void;

@@ -3,9 +3,7 @@
  * detects.
  */
 import { availableParallelism } from 'node:os';
-import { combineAutomatic } from '../../harness/conformance/mutants/automatic/verdict.ts';
-import type { AutomaticMutant } from '../../harness/conformance/result/mutants-result.ts';
-import { worst } from '../../harness/conformance/result/result.ts';
+import { type AutomaticMutant, combineAutomatic, worst } from '../../harness/conformance/api.ts';
 import { exitCodeOf } from '../command/exit-codes.ts';
 import { bracket, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';

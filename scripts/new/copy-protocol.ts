@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
+import { withImports } from '../../harness/conformance/api.ts';
 import { filesBelow, textOf } from '../../harness/files.ts';
 import { foldersFile } from '../../harness/spec-layout.ts';
 import { CommandError } from '../command/command-error.ts';

@@ -1,8 +1,11 @@
 /** The generated files of docs/data/, in CSV. They omit times, which depend on the machine. */
-import { guaranteesOf } from '../../harness/conformance/analysis/guarantees.ts';
-import type { Model, RefineScope } from '../../harness/conformance/model/model.ts';
-import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
-import { anomalies } from '../../harness/consistency/transactions/anomalies.ts';
+import {
+  guaranteesOf,
+  type Model,
+  type ProtocolResult,
+  type RefineScope,
+} from '../../harness/conformance/api.ts';
+import { anomalies } from '../../harness/consistency/api.ts';
 import { statesOf } from '../verify/protocol-table.ts';
 
 /** A protocol's result, with the model that produced it. */

@@ -1,5 +1,5 @@
 /** The table of docs/protocols.md. */
-import type { Model } from '../../harness/conformance/model/model.ts';
+import type { Model } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 

@@ -3,15 +3,20 @@
  * ITF, because values belong to one loaded specification and the REPL loads another for each
  * expression.
  */
-import { loadSpec } from '../../harness/tla/engine.ts';
-import { formatFalsehood } from '../../harness/tla/report.ts';
-import type { Spec, State, Successor } from '../../harness/tla/spec.ts';
-import type { SpecificationFiles } from '../../harness/tla/specification.ts';
-import { changesOf, whole } from '../../harness/tla/trace/changes.ts';
-import { useVocabulary } from '../../harness/tla/values/intern.ts';
-import { toItf } from '../../harness/tla/values/itf.ts';
-import { show } from '../../harness/tla/values/print.ts';
-import type { Value } from '../../harness/tla/values/value.ts';
+import {
+  changesOf,
+  formatFalsehood,
+  loadSpec,
+  type Spec,
+  type SpecificationFiles,
+  type State,
+  type Successor,
+  show,
+  toItf,
+  useVocabulary,
+  type Value,
+  whole,
+} from '../../harness/tla/api.ts';
 
 /** More steps than these are not listed. */
 const listedMax = 30;

@@ -3,7 +3,7 @@
  * Whether an event is enabled in a given state is a separate question, and not an error: see
  * `apply`.
  */
-import { type EventType, eventTypes } from '../../harness/simulation/event.ts';
+import { type EventType, eventTypes } from '../../harness/simulation/api.ts';
 
 type Check = (value: unknown) => boolean;
 

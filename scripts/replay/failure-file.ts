@@ -5,12 +5,15 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { isRevisionNumber, type Provenance } from '../../harness/conformance/model/revision.ts';
-import type { Variation } from '../../harness/conformance/model/settings.ts';
-import type { Failure } from '../../harness/conformance/result/result.ts';
-import { variationOf } from '../../harness/conformance/run/variation.ts';
+import {
+  type Failure,
+  isRevisionNumber,
+  type Provenance,
+  type Variation,
+  variationOf,
+} from '../../harness/conformance/api.ts';
 import { JsonError, parseJson } from '../../harness/json.ts';
-import type { Event } from '../../harness/simulation/event.ts';
+import type { Event } from '../../harness/simulation/api.ts';
 import { CommandError, isRefusedBySystem } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { outFolder, readText } from '../repository.ts';

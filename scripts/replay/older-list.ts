@@ -1,23 +1,21 @@
 /** Brings a stored event list to the model's current revision: names are translated, and a run that no longer fits is migrated. */
 import { existsSync, statSync } from 'node:fs';
-import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
 import {
+  callModel,
   currentName,
   gapLines,
+  inVariation,
+  migrate,
   provenanceOf,
   provenanceProblem,
   type Revision,
   type RevisionGap,
   revisionGap,
   revisionsSince,
-} from '../../harness/conformance/model/revision.ts';
-import { migrate } from '../../harness/conformance/replay/migrate.ts';
-import { variationProblem } from '../../harness/conformance/run/stored-variation.ts';
-import { inVariation, variationOf } from '../../harness/conformance/run/variation.ts';
-import { applyAll } from '../../harness/simulation/apply.ts';
-import type { Event } from '../../harness/simulation/event.ts';
-import { ProgramError } from '../../harness/simulation/program-error.ts';
-import { createWorld } from '../../harness/simulation/start.ts';
+  variationOf,
+  variationProblem,
+} from '../../harness/conformance/api.ts';
+import { applyAll, createWorld, type Event, ProgramError } from '../../harness/simulation/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { plural } from '../command/output.ts';

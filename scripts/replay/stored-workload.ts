@@ -4,12 +4,9 @@
  * specification, which the workload respects. Then only the offered events are replayed.
  */
 
-import { replayEvents } from '../../harness/conformance/checks/replay.ts';
-import { leftOut } from '../../harness/conformance/run/left-out-events.ts';
+import { leftOut, replayEvents } from '../../harness/conformance/api.ts';
 import { loadFor } from '../../harness/project-paths.ts';
-import type { Event } from '../../harness/simulation/event.ts';
-import { ProgramError } from '../../harness/simulation/program-error.ts';
-import type { World } from '../../harness/simulation/world.ts';
+import { type Event, ProgramError, type World } from '../../harness/simulation/api.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { blamed } from '../models/model-error.ts';
 

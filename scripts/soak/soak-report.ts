@@ -1,5 +1,5 @@
 /** The text report of a soak. */
-import type { SoakBoundResult, SoakResult } from '../../harness/conformance/result/soak-result.ts';
+import type { SoakBoundResult, SoakResult } from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { colors, count, duration, inLines, plain, plural } from '../command/output.ts';
 

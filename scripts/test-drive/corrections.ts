@@ -3,11 +3,13 @@
  * yet, these corrections rewrite an earlier part of the event list. Every event must still be
  * enabled afterwards.
  */
-import { applyAll } from '../../harness/simulation/apply.ts';
-import type { Event } from '../../harness/simulation/event.ts';
-import { sameLink } from '../../harness/simulation/link.ts';
-import { indexOfMessage } from '../../harness/simulation/network.ts';
-import type { World } from '../../harness/simulation/world.ts';
+import {
+  applyAll,
+  type Event,
+  indexOfMessage,
+  sameLink,
+  type World,
+} from '../../harness/simulation/api.ts';
 import type { Envelope, NodeId } from '../../impl/protocol.ts';
 
 export interface PartialRun {

@@ -3,15 +3,18 @@
  * machine's single clock. A message is sent after its step begins, so its delivery is never ordered
  * before that step.
  */
-import { stutter } from '../../harness/conformance/model/mapping.ts';
-import type { Model } from '../../harness/conformance/model/model.ts';
-import { apply, applyDetailed } from '../../harness/simulation/apply.ts';
-import { emptyDisk, unsynced } from '../../harness/simulation/disk.ts';
-import type { Event } from '../../harness/simulation/event.ts';
-import { assumptionOf } from '../../harness/simulation/link.ts';
-import { indexOfMessage } from '../../harness/simulation/network.ts';
-import { createWorld } from '../../harness/simulation/start.ts';
-import type { World } from '../../harness/simulation/world.ts';
+import { type Model, stutter } from '../../harness/conformance/api.ts';
+import {
+  apply,
+  applyDetailed,
+  assumptionOf,
+  createWorld,
+  type Event,
+  emptyDisk,
+  indexOfMessage,
+  unsynced,
+  type World,
+} from '../../harness/simulation/api.ts';
 import type { Effect, NodeId } from '../../impl/protocol.ts';
 import { type Entry, readJournal } from '../../impl/runtime/journal.ts';
 import { folderOf } from '../cluster/cluster.ts';

@@ -3,12 +3,9 @@
  * object or its condition.
  */
 
-import { conditionVerdict } from '../../harness/conformance/model/check-results.ts';
-import type { Verdict } from '../../harness/conformance/result/result.ts';
-import { toHistory } from '../../harness/conformance/run/operations.ts';
-import { explainViolation } from '../../harness/consistency/linearizability/explain.ts';
-import { checkLinearizable } from '../../harness/consistency/linearizability/linearizability.ts';
-import type { World } from '../../harness/simulation/world.ts';
+import { conditionVerdict, toHistory, type Verdict } from '../../harness/conformance/api.ts';
+import { checkLinearizable, explainViolation } from '../../harness/consistency/api.ts';
+import type { World } from '../../harness/simulation/api.ts';
 import type { TimedOperation } from '../cluster/cluster.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 

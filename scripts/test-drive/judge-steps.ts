@@ -3,7 +3,7 @@
  * that can be replayed.
  */
 import { join } from 'node:path';
-import { provenanceOf } from '../../harness/conformance/model/revision.ts';
+import { provenanceOf } from '../../harness/conformance/api.ts';
 import { JournalError } from '../../impl/runtime/journal.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { textOfRun } from '../replay/failure-file.ts';

@@ -2,7 +2,7 @@
  * The load generator: each client invokes one operation after another, chosen at random from the
  * model's workload.
  */
-import { openOperations } from '../../harness/simulation/history.ts';
+import { openOperations } from '../../harness/simulation/api.ts';
 import type { NodeId } from '../../impl/protocol.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { isKnown } from '../cluster/monitor.ts';

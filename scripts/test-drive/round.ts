@@ -5,10 +5,9 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Verdict, worst } from '../../harness/conformance/result/result.ts';
-import { toHistory } from '../../harness/conformance/run/operations.ts';
-import { formatNdjson } from '../../harness/consistency/formats/ndjson.ts';
-import type { World } from '../../harness/simulation/world.ts';
+import { toHistory, type Verdict, worst } from '../../harness/conformance/api.ts';
+import { formatNdjson } from '../../harness/consistency/api.ts';
+import type { World } from '../../harness/simulation/api.ts';
 import { type Cluster, folderOf, type TimedOperation } from '../cluster/cluster.ts';
 import { startMonitor } from '../cluster/monitor.ts';
 import { recordsIn } from '../cluster/records.ts';

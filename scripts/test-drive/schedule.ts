@@ -1,6 +1,6 @@
 /** The fault schedule of every test drive: quiet periods alternate with faults, and the end of the run has none. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Fault } from '../../harness/consistency/faults.ts';
+import type { Fault } from '../../harness/consistency/api.ts';
 
 /**
  * The final fraction of a run has no faults, to check that writes acknowledged under faults can

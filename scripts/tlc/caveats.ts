@@ -1,9 +1,6 @@
 /** The cases in which TLC finds no error although it checked no state, or a text other than the PlusCal algorithm. */
 import { grammarFiles } from '../../harness/files.ts';
-import { parseConfig } from '../../harness/tla/config/config.ts';
-import { noInitialState } from '../../harness/tla/qualified-verdict.ts';
-import { loadModules } from '../../harness/tla/semantics/load.ts';
-import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import { loadGrammar, loadModules, noInitialState, parseConfig } from '../../harness/tla/api.ts';
 import { translateCommand } from '../check/pluscal-remarks.ts';
 import { type EngineInput, filesOfInput } from '../engine/engine.ts';
 import type { TlcResult } from './outcome.ts';

@@ -5,15 +5,14 @@
  * flag.
  */
 import { basename, dirname } from 'node:path';
-import { checkResult } from '../../harness/conformance/result/check-result.ts';
 import {
+  type CheckResult,
+  checkResult,
   differencesFrom,
   type Expected,
   isAsExpected,
-} from '../../harness/conformance/result/expectation.ts';
-import type { CheckResult } from '../../harness/conformance/result/result.ts';
-import { check } from '../../harness/tla/check.ts';
-import type { Specification } from '../../harness/tla/specification.ts';
+} from '../../harness/conformance/api.ts';
+import { check, type Specification } from '../../harness/tla/api.ts';
 import { exitCodeOfCheck, exitCodes, verdictOf } from '../command/exit-codes.ts';
 import { bracket, command, count, duration, plain, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';

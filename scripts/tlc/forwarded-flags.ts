@@ -4,8 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { communityLibrary } from '../../harness/tla/modules/community-library.ts';
-import { nativeModules } from '../../harness/tla/modules/standard.ts';
+import { communityLibrary, nativeModules } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { shortPath } from '../repository.ts';

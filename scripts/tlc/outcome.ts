@@ -2,7 +2,7 @@
  * Converts TLC's messages and exit code into one plain result. The two must agree: exit code 0
  * without the success message is `unknown`, never `ok`.
  */
-import type { CheckResult } from '../../harness/conformance/result/result.ts';
+import type { CheckResult } from '../../harness/conformance/api.ts';
 import { exitCodes, verdictOf } from '../command/exit-codes.ts';
 import { codes, type TlcMessage } from './messages.ts';
 

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, dirname, join } from 'node:path';
-import type { OnProgress } from '../../harness/conformance/result/result.ts';
+import type { OnProgress } from '../../harness/conformance/api.ts';
 import { moduleFolders } from '../../harness/files.ts';
 import { library } from '../repository.ts';
 import { refuseFailedStart } from './java.ts';

@@ -1,6 +1,6 @@
 /** The options of the official PlusCal translator (`pcal.trans -help`), in any letter case. */
 
-import { findOption } from '../../harness/tla/pluscal/options.ts';
+import { findOption } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 

@@ -1,17 +1,16 @@
 /** A trace of an older revision of its protocol. If the specification has changed since, a rejection proves nothing about the system. */
-import type { Model } from '../../harness/conformance/model/model.ts';
 import {
   currentName,
   gapLines,
+  type Model,
   provenanceProblem,
   type Revision,
   type RevisionGap,
   revisionGap,
   revisionsSince,
-} from '../../harness/conformance/model/revision.ts';
-import type { Spec } from '../../harness/tla/spec.ts';
-import { TraceError, type TraceHeader } from '../../harness/validation/trace/header.ts';
-import type { ValidateResult } from '../../harness/validation/trace/validate-result.ts';
+} from '../../harness/conformance/api.ts';
+import type { Spec } from '../../harness/tla/api.ts';
+import { TraceError, type TraceHeader, type ValidateResult } from '../../harness/validation/api.ts';
 
 /** The result for a trace that the current specification cannot read. */
 const unread = {

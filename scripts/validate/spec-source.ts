@@ -1,11 +1,9 @@
 /** The specification that `validate` checks against: a .tla file, or that of a protocol. A trace's header adjusts it. */
 import { basename, dirname, join } from 'node:path';
-import { specInScope } from '../../harness/conformance/mapping/constants.ts';
+import { specInScope } from '../../harness/conformance/api.ts';
 import { grammarFiles, locateConfig, topFolder } from '../../harness/files.ts';
-import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
-import { loadSpec } from '../../harness/tla/engine.ts';
-import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
-import type { TraceHeader } from '../../harness/validation/trace/header.ts';
+import { DiagnosticError, loadGrammar, loadSpec } from '../../harness/tla/api.ts';
+import type { TraceHeader } from '../../harness/validation/api.ts';
 import { inputOf } from '../check/check-input.ts';
 import { adjustConfig } from '../engine/adjusted-config.ts';
 import { filesOfInput, loadSpecText } from '../engine/engine.ts';

@@ -2,17 +2,20 @@
 import { resolve } from 'node:path';
 import { readPieces } from '../../harness/files.ts';
 import {
+  beginsTraceFile,
+  type Log,
   type LogMapping,
+  type LogRecord,
   noMapping,
+  type OpenedTrace,
+  openLogs,
+  openTraceFile,
   parseMapping,
+  recordsOf,
+  type Scratch,
+  TraceError,
   withEvents,
-} from '../../harness/validation/logs/log-mapping.ts';
-import { type LogRecord, recordsOf } from '../../harness/validation/logs/log-records.ts';
-import { type Log, openLogs } from '../../harness/validation/logs/read-logs.ts';
-import type { Scratch } from '../../harness/validation/logs/spool.ts';
-import type { OpenedTrace } from '../../harness/validation/logs/stored-trace.ts';
-import { beginsTraceFile, openTraceFile } from '../../harness/validation/logs/trace-file.ts';
-import { TraceError } from '../../harness/validation/trace/header.ts';
+} from '../../harness/validation/api.ts';
 import { readText, shortPath } from '../repository.ts';
 
 export interface LogOptions {

@@ -3,15 +3,17 @@
  * report.
  */
 
-import { wrap } from '../../harness/conformance/lib/text.ts';
-import { briefReport } from '../../harness/conformance/report/brief.ts';
-import { type Accounted, notCheckedRemark } from '../../harness/conformance/result/accounts.ts';
-import type { Failure, Verdict } from '../../harness/conformance/result/result.ts';
-import type { SoakFailure } from '../../harness/conformance/result/soak-result.ts';
 import {
+  type Accounted,
+  briefReport,
+  type Failure,
   Investigation,
   type InvestigationOptions,
-} from '../../harness/conformance/shrink/investigation.ts';
+  notCheckedRemark,
+  type SoakFailure,
+  type Verdict,
+  wrap,
+} from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';

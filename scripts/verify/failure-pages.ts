@@ -3,7 +3,7 @@
  * specification beside the code.
  */
 import { join } from 'node:path';
-import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
+import type { ProtocolResult } from '../../harness/conformance/api.ts';
 import { plain } from '../command/output.ts';
 import { outFolder } from '../repository.ts';
 

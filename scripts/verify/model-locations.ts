@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { PlaceInModel } from '../../harness/conformance/report/sarif.ts';
+import type { PlaceInModel } from '../../harness/conformance/api.ts';
 import { filesIn } from '../../harness/files.ts';
 import { modelFile } from '../models/located-model.ts';
 import { readText, root, shortPath } from '../repository.ts';

@@ -4,8 +4,7 @@
  */
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { MutantCheckpoint } from '../../harness/conformance/mutants/automatic/automatic.ts';
-import type { AutomaticMutant } from '../../harness/conformance/result/mutants-result.ts';
+import type { AutomaticMutant, MutantCheckpoint } from '../../harness/conformance/api.ts';
 import { textOf } from '../../harness/files.ts';
 import type { PartJob } from './part-pool.ts';
 import { folderOf, isCheckpointed, keyOf, ownSources } from './result-cache.ts';

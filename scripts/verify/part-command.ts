@@ -3,8 +3,7 @@
  * handle Ctrl-C and show progress.
  */
 
-import type { AutomaticMutant } from '../../harness/conformance/result/mutants-result.ts';
-import type { Progress } from '../../harness/conformance/result/result.ts';
+import type { AutomaticMutant, Progress } from '../../harness/conformance/api.ts';
 import { count } from '../command/output.ts';
 import type { ProgressLine } from '../command/progress.ts';
 import { type FailureFlags, PendingFailures } from './failure-output.ts';

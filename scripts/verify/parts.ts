@@ -1,12 +1,15 @@
 /** Runs checks on a located model, with the specification of its replay. */
 
-import { checkRecorded, type RecordedRunResult } from '../../harness/conformance/checks/replay.ts';
-import type { ReportOptions } from '../../harness/conformance/explain/failure.ts';
-import { defaultSeed } from '../../harness/conformance/run/rounds.ts';
+import {
+  checkRecorded,
+  defaultSeed,
+  type RecordedRunResult,
+  type ReportOptions,
+} from '../../harness/conformance/api.ts';
 import { requireSpecification } from '../../harness/parts.ts';
 import { loadFor, reportOptionsOf } from '../../harness/project-paths.ts';
-import type { Event } from '../../harness/simulation/event.ts';
-import { recordEvents, recordHistory } from '../../harness/validation/trace/record.ts';
+import type { Event } from '../../harness/simulation/api.ts';
+import { recordEvents, recordHistory } from '../../harness/validation/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import type { LocatedModel } from '../models/located-model.ts';

@@ -3,40 +3,38 @@
  * result types, so the text contains nothing that `--json` lacks.
  */
 
-import { cut, oneLine } from '../../harness/conformance/lib/text.ts';
-import { noSpecificationRemark } from '../../harness/conformance/model/no-specification.ts';
-import { outdatedPatches, strictly, survives } from '../../harness/conformance/mutants/outdated.ts';
-import { scopeWords } from '../../harness/conformance/refine/scope-words.ts';
-import { depthLines } from '../../harness/conformance/replay/depth.ts';
-import { timedLines } from '../../harness/conformance/replay/timed-evidence.ts';
-import { furtherFailure } from '../../harness/conformance/report/brief.ts';
-import {
-  failuresOf,
-  type PartFailure,
-  secondsOf,
-  verdictOfPart,
-} from '../../harness/conformance/report/findings.ts';
-import { noMutants, survivingSides } from '../../harness/conformance/report/part-table.ts';
-import type {
-  MutantResult,
-  MutantsResult,
-} from '../../harness/conformance/result/mutants-result.ts';
-import type {
-  DriveResult,
-  Failure,
-  MissingEdge,
-  RefineResult,
-  ReplayResult,
-  UntakenEdge,
-} from '../../harness/conformance/result/result.ts';
 import {
   allParts,
+  cut,
+  type DriveResult,
+  depthLines,
+  type Failure,
+  failuresOf,
+  furtherFailure,
+  type MissingEdge,
+  type MutantResult,
+  type MutantsResult,
+  noMutants,
+  noSpecificationRemark,
+  oneLine,
+  outdatedPatches,
   type Part,
+  type PartFailure,
   type PartResult,
   type ProtocolResult,
-} from '../../harness/conformance/result/verify-result.ts';
+  type RefineResult,
+  type ReplayResult,
+  scopeWords,
+  secondsOf,
+  strictly,
+  survives,
+  survivingSides,
+  timedLines,
+  type UntakenEdge,
+  verdictOfPart,
+} from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
-import { describeEvent } from '../../harness/simulation/describe.ts';
+import { describeEvent } from '../../harness/simulation/api.ts';
 import { exitCodeOf } from '../command/exit-codes.ts';
 import {
   bracket,

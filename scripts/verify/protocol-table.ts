@@ -1,8 +1,11 @@
 /** All protocols side by side, from result types only: the table at the end of `verify`, and its slowest parts. */
-import { byTopic } from '../../harness/conformance/report/by-topic.ts';
-import { outcomesOf, secondsOf } from '../../harness/conformance/report/findings.ts';
-import type { RefineResult } from '../../harness/conformance/result/result.ts';
-import type { ProtocolResult } from '../../harness/conformance/result/verify-result.ts';
+import {
+  byTopic,
+  outcomesOf,
+  type ProtocolResult,
+  type RefineResult,
+  secondsOf,
+} from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { bracket, colors, count, duration, fraction, table } from '../command/output.ts';
 

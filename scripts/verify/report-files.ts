@@ -5,16 +5,16 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { failuresOf } from '../../harness/conformance/report/findings.ts';
-import { junit } from '../../harness/conformance/report/junit.ts';
-import { mermaid } from '../../harness/conformance/report/mermaid.ts';
-import { reportPage } from '../../harness/conformance/report/page.ts';
-import { sarif } from '../../harness/conformance/report/sarif.ts';
-import { spaceTime } from '../../harness/conformance/report/space-time.ts';
-import type {
-  ProtocolResult,
-  VerifyResult,
-} from '../../harness/conformance/result/verify-result.ts';
+import {
+  failuresOf,
+  junit,
+  mermaid,
+  type ProtocolResult,
+  reportPage,
+  sarif,
+  spaceTime,
+  type VerifyResult,
+} from '../../harness/conformance/api.ts';
 import { plain } from '../command/output.ts';
 import { fileNameOf } from '../replay/failure-file.ts';
 import { outFolder, shortPath, version } from '../repository.ts';

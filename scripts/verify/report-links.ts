@@ -1,8 +1,7 @@
 /** The links from `report.html` to each protocol's study page and, for a bundled protocol, to its sources. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { markup } from '../../harness/conformance/report/markup.ts';
-import { theme } from '../../harness/conformance/report/theme.ts';
+import { markup, theme } from '../../harness/conformance/api.ts';
 import { command } from '../command/output.ts';
 import { modelFile } from '../models/located-model.ts';
 import { root } from '../repository.ts';

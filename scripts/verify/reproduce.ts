@@ -3,17 +3,21 @@
  * and in tests. `name` is always the command-line argument.
  */
 
-import { type SoakOptions, scaleOf } from '../../harness/conformance/checks/soak.ts';
-import { fails, findingsOf, verdictOfPart } from '../../harness/conformance/report/findings.ts';
-import { type Flags, partTable } from '../../harness/conformance/report/part-table.ts';
-import type { Failure } from '../../harness/conformance/result/result.ts';
-import type { SoakFailure } from '../../harness/conformance/result/soak-result.ts';
-import type {
-  CheckingPart,
-  PartResult,
-  ProtocolResult,
-} from '../../harness/conformance/result/verify-result.ts';
-import { defaultSeed } from '../../harness/conformance/run/rounds.ts';
+import {
+  type CheckingPart,
+  defaultSeed,
+  type Failure,
+  type Flags,
+  fails,
+  findingsOf,
+  type PartResult,
+  type ProtocolResult,
+  partTable,
+  type SoakFailure,
+  type SoakOptions,
+  scaleOf,
+  verdictOfPart,
+} from '../../harness/conformance/api.ts';
 import { command } from '../command/output.ts';
 import { saveFailure, textOfRun } from '../replay/failure-file.ts';
 import { shortPath } from '../repository.ts';

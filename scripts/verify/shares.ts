@@ -1,5 +1,5 @@
 /** How many workers check the automatic mutants of one protocol. */
-import type { Share } from '../../harness/conformance/mutants/share.ts';
+import type { Share } from '../../harness/conformance/api.ts';
 
 /** Each worker first runs the unmutated code through every check, which takes as long as a hundred kills. */
 const sharesMax = 8;

@@ -1,8 +1,5 @@
 /** The text report of what is not checked. */
-import type {
-  UncheckedResult,
-  Unobserved,
-} from '../../harness/conformance/result/unchecked-result.ts';
+import type { UncheckedResult, Unobserved } from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { colors, duration, fraction, inLines, plural } from '../command/output.ts';
 

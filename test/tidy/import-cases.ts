@@ -15,6 +15,7 @@ export const importCases: readonly Case[] = [
       'harness/simulation/world.ts': "import { model } from '../../models/lamp/model.ts';",
       'models/lamp/model.ts': "import { print } from '../../scripts/output.ts';",
       'models/lamp/mapping.ts': "import type { World } from '../../harness/simulation/world.ts';",
+      'scripts/check.ts': "import { check } from '../harness/tla/check.ts';",
       'scripts/output.ts': "import { page } from '../study/page.ts';",
     },
     findings: [
@@ -26,6 +27,7 @@ export const importCases: readonly Case[] = [
       'harness/simulation/world.ts:1: harness/simulation must not import models/lamp/model.ts',
       'models/lamp/model.ts:1: models must not import scripts/output.ts',
       'models/lamp/mapping.ts:1: models must not import harness/simulation/world.ts',
+      'scripts/check.ts:1: scripts must not import harness/tla/check.ts',
       'scripts/output.ts:1: scripts must not import study/page.ts',
     ],
     clean: {

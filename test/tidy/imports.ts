@@ -50,6 +50,9 @@ function allows(from: string, to: string): boolean {
   const [part, other] = [partOf(from), partOf(to)];
   // Only its command imports the study site.
   if (other === 'study') return ['study', 'test'].includes(part) || from === 'scripts/site.ts';
+  // The fuzzers and benchmarks in scripts/dev look inside the parts, as tests do.
+  if (part === 'scripts' && other.startsWith('harness/'))
+    return to === `${other}/api.ts` || from.startsWith('scripts/dev/');
   if (openParts.includes(part)) return true;
   if (to === 'impl/protocol.ts' || to === 'impl/adapter.ts') return true;
   // The simulator holds programs to the runtime's own encoding.

@@ -52,10 +52,13 @@ export function oneReader(tree: Tree): readonly Finding[] {
     );
 }
 
-/** Only the package's entry points re-export. */
+/** Only the entry points of the package and of the harness's parts re-export. */
 const entryPoints = [
   'harness/lockstep.ts',
   'harness/model-api.ts',
+  ...['tla', 'simulation', 'consistency', 'conformance', 'validation'].map(
+    (part) => `harness/${part}/api.ts`,
+  ),
   'models/api.ts',
   'concurrent/concurrent.ts',
   'examples/api.ts',

@@ -2,8 +2,8 @@
  * Why Maelstrom may pass a node whose run did not pass here. Maelstrom is not run, so each remark names a check or a fault
  * that it lacks, and promises no verdict.
  */
-import type { Verdict } from '../../../harness/conformance/result/result.ts';
-import type { History, Operation } from '../../../harness/consistency/history.ts';
+import type { Verdict } from '../../../harness/conformance/api.ts';
+import type { History, Operation } from '../../../harness/consistency/api.ts';
 import type { SystemInput } from '../../../harness/system.ts';
 import type { NamedPlan } from '../system/plan.ts';
 import type { SystemRun } from '../system/run.ts';

@@ -1,7 +1,7 @@
 /** A program that speaks Maelstrom's protocol, as a system for the driver. */
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { unreadIn } from '../../../harness/consistency/formats/unread.ts';
+import { unreadIn } from '../../../harness/consistency/api.ts';
 import type { SystemCommand } from '../../../harness/system.ts';
 import type { DrivenSystem } from '../system/deployment.ts';
 import type { Exchange, MaelstromWorkload } from './maelstrom-workloads.ts';

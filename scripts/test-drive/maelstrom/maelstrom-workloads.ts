@@ -1,5 +1,5 @@
 /** Maelstrom's workloads: which of ours generates the load for each, and how its requests and replies are spelt. */
-import { unreadIn } from '../../../harness/consistency/formats/unread.ts';
+import { unreadIn } from '../../../harness/consistency/api.ts';
 import type { SystemInput } from '../../../harness/system.ts';
 import { type CreateWorkload, counter, workloads } from '../system/workloads.ts';
 import { type Body, exactJson } from './messages.ts';

@@ -1,6 +1,5 @@
 /** The messages of Maelstrom's protocol: one JSON object per line, with `src`, `dest` and `body`. */
-import { parseExactJson } from '../../../harness/consistency/formats/exact-json.ts';
-import { Unread } from '../../../harness/consistency/formats/unread.ts';
+import { parseExactJson, Unread } from '../../../harness/consistency/api.ts';
 
 export type Body = { readonly type: string } & Readonly<Record<string, unknown>>;
 

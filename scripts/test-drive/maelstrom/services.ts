@@ -2,7 +2,7 @@
  * Maelstrom's services, which nodes may use as storage. The weak stores really return stale values, because a node that
  * depends on fresh ones must fail.
  */
-import { sameContent } from '../../../harness/consistency/plain.ts';
+import { sameContent } from '../../../harness/consistency/api.ts';
 import { type Body, errorCodes, exactJson } from './messages.ts';
 
 /** Answers one request of a node. */

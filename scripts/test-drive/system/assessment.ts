@@ -1,5 +1,5 @@
 /** What a run shows beyond the check of its history: lost writes, gaps in the evidence, errors and downtime. */
-import type { Verdict } from '../../../harness/conformance/result/result.ts';
+import type { Verdict } from '../../../harness/conformance/api.ts';
 import { count, plural } from '../../command/output.ts';
 import { type Write, writesOf } from './ledger.ts';
 import type { Plan, SystemRun } from './run.ts';

@@ -5,7 +5,7 @@ import {
   type Recorder,
   type RecordResult,
   withTimeout,
-} from '../../../harness/consistency/recorder.ts';
+} from '../../../harness/consistency/api.ts';
 import type { Connection, SystemInput } from '../../../harness/system.ts';
 import { CommandError } from '../../command/command-error.ts';
 import { exitCodes } from '../../command/exit-codes.ts';

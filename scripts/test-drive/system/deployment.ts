@@ -1,7 +1,7 @@
 /** A running system: its processes and network, its start-up, and the faults that can be injected into it. */
 import type { ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorText, withTimeout } from '../../../harness/consistency/recorder.ts';
+import { errorText, withTimeout } from '../../../harness/consistency/api.ts';
 import type { Site, System } from '../../../harness/system.ts';
 import { CommandError } from '../../command/command-error.ts';
 import { exitCodes } from '../../command/exit-codes.ts';

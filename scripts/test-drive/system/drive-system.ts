@@ -1,9 +1,8 @@
 /** `lockstep test-drive --system` and `--bin`: runs an external system under load and faults, and reports the verdict. */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { worst } from '../../../harness/conformance/result/result.ts';
-import { formatNdjson } from '../../../harness/consistency/formats/ndjson.ts';
-import type { History } from '../../../harness/consistency/history.ts';
+import { worst } from '../../../harness/conformance/api.ts';
+import { formatNdjson, type History } from '../../../harness/consistency/api.ts';
 import { exitCodeOf } from '../../command/exit-codes.ts';
 import {
   bracket,

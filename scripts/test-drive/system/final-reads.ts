@@ -3,9 +3,7 @@
  * new connections, because an old one may still lead to a former primary that has the lost writes.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Operation } from '../../../harness/consistency/history.ts';
-import { sameContent } from '../../../harness/consistency/plain.ts';
-import { checkConvergence } from '../../../harness/consistency/replicated/convergence.ts';
+import { checkConvergence, type Operation, sameContent } from '../../../harness/consistency/api.ts';
 import type { SystemInput } from '../../../harness/system.ts';
 import { Client, type ClientOptions } from './client.ts';
 import { keyOf, Ledger, type Write } from './ledger.ts';

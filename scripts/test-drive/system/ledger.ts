@@ -2,7 +2,7 @@
  * Compares final reads with the writes that were acknowledged. A level without real-time order, such as serializable,
  * allows a read of any old state, so its checker accepts a system that has lost data. This comparison does not.
  */
-import type { History, Operation } from '../../../harness/consistency/history.ts';
+import type { History, Operation } from '../../../harness/consistency/api.ts';
 import type { SystemInput } from '../../../harness/system.ts';
 
 export interface Write {

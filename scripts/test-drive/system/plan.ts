@@ -1,8 +1,10 @@
 /** Turns the options of `test-drive --system` and `--bin` into a plan. Every mistake is refused before a process starts. */
 import { basename, join } from 'node:path';
-import { transactionalLevels } from '../../../harness/consistency/levels.ts';
-import { registerLevels } from '../../../harness/consistency/registers/register-levels.ts';
-import { elleLevel } from '../../../harness/consistency/transactions/elle-levels.ts';
+import {
+  elleLevel,
+  registerLevels,
+  transactionalLevels,
+} from '../../../harness/consistency/api.ts';
 import type { System, SystemSettings } from '../../../harness/system.ts';
 import { CommandError } from '../../command/command-error.ts';
 import { exitCodes } from '../../command/exit-codes.ts';

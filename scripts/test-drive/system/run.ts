@@ -1,12 +1,12 @@
 /** One run against an external system: start-up, load under faults, load without faults, and the final reads. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { AnnotatedOperation } from '../../../harness/consistency/formats/ndjson.ts';
 import {
+  type AnnotatedOperation,
   createRecorder,
   errorText,
   type Recorder,
   withTimeout,
-} from '../../../harness/consistency/recorder.ts';
+} from '../../../harness/consistency/api.ts';
 import { CommandError } from '../../command/command-error.ts';
 import { exitCodes } from '../../command/exit-codes.ts';
 import { untilInterrupted } from '../../verify/interruption.ts';

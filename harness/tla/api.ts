@@ -1,0 +1,67 @@
+/** What the command line uses of the TLA+ engine. The package does not export this entry. */
+
+export { type CheckOutcome, type Counterexample, type CheckOptions, check } from './check.ts';
+export { compileProgram } from './compile/program.ts';
+export { parseConfig } from './config/config.ts';
+export type { ConfigValue } from './config/entries.ts';
+export { describeDiagnostics, exitCodeOfDiagnostics } from './describe-diagnostics.ts';
+export {
+  DiagnosticError,
+  EvaluationError,
+  FormatError,
+  orError,
+  type Diagnostic,
+  IncompleteError,
+} from './diagnostic.ts';
+export { type LoadedSpec, loadSpec } from './engine.ts';
+export type { SearchProgress, SearchResult } from './explore/breadth-first.ts';
+export type { Memory } from './explore/limits.ts';
+export { locateError } from './explore/locate.ts';
+export { variableOrder } from './explore/variable-order.ts';
+export { type Violation, sceneOf } from './explore/violation.ts';
+export { checkInductive, type Induction } from './induction.ts';
+export { communityLibrary } from './modules/community-library.ts';
+export { FileError } from './modules/file-access.ts';
+export { setHost, silentHost, withHost, type Host, type WriteMode } from './modules/host.ts';
+export { proofLibrary } from './modules/proof-library.ts';
+export { nativeModules } from './modules/standard.ts';
+export type { CheckObserver } from './observer.ts';
+export type { Opening } from './parallel/pool.ts';
+export type { Channel, Threads } from './parallel/threads.ts';
+export { serve } from './parallel/worker.ts';
+export { limitAllowance } from './partial-liveness.ts';
+export { findAlgorithm } from './pluscal/algorithm.ts';
+export { defaultValue } from './pluscal/ast.ts';
+export { completeConfig } from './pluscal/configuration.ts';
+export { findOption, readOptions } from './pluscal/options.ts';
+export { refuseStale } from './pluscal/stale.ts';
+export { translateModule } from './pluscal/translate.ts';
+export { noInitialState } from './qualified-verdict.ts';
+export { describeOutcome, place, describeError, formatFalsehood } from './report.ts';
+export type { FileResolver } from './resolver.ts';
+export type { Definition } from './semantics/ir.ts';
+export { definitionLevel, levelOf } from './semantics/levels.ts';
+export { loadModules } from './semantics/load.ts';
+export { resolveOverride } from './semantics/override.ts';
+export type { Spec, State, Successor } from './spec.ts';
+export { loadSpecification, type Specification, type SpecificationFiles } from './specification.ts';
+export type { Span } from './syntax/ast.ts';
+export { showDiagnostic } from './syntax/caret.ts';
+export { loadGrammar } from './syntax/grammar.ts';
+export { changesOf, whole } from './trace/changes.ts';
+export { writeTrace, readTrace } from './trace/files.ts';
+export { writeGraph } from './trace/graph.ts';
+export { judgeTrace } from './trace/judge.ts';
+export { labelTrace, type TraceState } from './trace/label.ts';
+export { type OutcomeJson, outcomeJson } from './trace/outcome-json.ts';
+export {
+  behaviourModule,
+  counterexampleGraph,
+  counterexampleModule,
+  dotGraph,
+  stateList,
+} from './trace/tlc-files.ts';
+export { codeOf, useVocabulary } from './values/intern.ts';
+export { fromItf, toItf } from './values/itf.ts';
+export { show, showPretty } from './values/print.ts';
+export { type Value, Tag } from './values/value.ts';

@@ -3,6 +3,7 @@
  * return, and are durable after a later successful `sync`. A failed write does not stop the node. The next sync of the
  * file reports it, as the operating system does for a failed writeback.
  */
+
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Bytes, FileName, StorageEffect, SyncOutcome } from '../protocol.ts';
@@ -14,6 +15,7 @@ import {
   openOrMake,
   readAll,
   readInto,
+  uninterrupted,
   writeAll,
 } from './file-calls.ts';
 
@@ -49,6 +51,13 @@ export class Folder {
 
   bytesAt(name: FileName, [from, to]: Range): Buffer {
     return readInto(this.#calls, this.#fileOf(name).file, Buffer.allocUnsafe(to - from), from);
+  }
+
+  /** Syncs a file, and returns its content. */
+  readDurably(name: FileName): Buffer {
+    const { file } = this.#fileOf(name);
+    uninterrupted(() => this.#calls.fsyncSync(file));
+    return readAll(this.#calls, file);
   }
 
   /** The current content of every file. */

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { NodeId } from '../protocol.ts';
-import { damageOf } from './byte-ranges.ts';
+import { checksumsOf, damageOf } from './byte-ranges.ts';
 import { CheckedFolder } from './checked-folder.ts';
 import {
   acceptsLoss,
@@ -93,7 +93,7 @@ function openLocked(
   const { folder, calls, owner, compaction, onWarning, onFailure } = options;
   const found = readIdentity(folder, calls);
   if (found !== undefined) refuseMismatch(found, options);
-  if (wasOpenedByOlderVersion(folder, calls)) removeOutdated(options);
+  if (wasOpenedByOlderVersion(folder, calls)) renewOutdated(options);
   const peers = new PeerPositions(folder, calls);
   // The peer that knows may be down now, and the others would admit the node.
   if (peers.refusedBy !== undefined) throw new DataFolderError(olderCopy(folder, peers.refusedBy));
@@ -135,9 +135,34 @@ function openLocked(
 }
 
 /** An older version has not kept these files up to date, and its peers may not have either. */
-function removeOutdated({ folder, calls }: StorageOptions): void {
-  for (const name of [checksumFileName, peerFileName]) rmSync(join(folder, name), { force: true });
+function renewOutdated({ folder, calls, onFailure }: StorageOptions): void {
+  // A peer that was down meanwhile still knows this count.
+  const syncs = readChecksums(folder, calls)?.syncs ?? 0;
+  const files = presentChecksums(join(folder, 'files'), calls);
+  if (syncs + files.size > 0)
+    new ChecksumLog({ folder, calls }, { syncs, files }, onFailure).close();
+  else rmSync(join(folder, checksumFileName), { force: true });
+  rmSync(join(folder, peerFileName), { force: true });
   syncFolder(calls, folder);
+}
+
+/** Makes all files durable as they are, and returns their checksums. */
+function presentChecksums(path: string, calls: FileCalls): Checksums['files'] {
+  if (!existsSync(path)) return new Map();
+  const folder = new Folder(path, calls);
+  try {
+    syncFolder(calls, path);
+    const sums = folder.names().map((name) => {
+      const bytes = folder.readDurably(name);
+      return [
+        name,
+        checksumsOf([[0, bytes.length]], [], ([from, to]) => bytes.subarray(from, to)),
+      ] as const;
+    });
+    return new Map(sums);
+  } finally {
+    folder.close();
+  }
 }
 
 /** `onRemoval` is called before the compacted records replace the others. */

@@ -1,4 +1,5 @@
 /** Damage to synced files is refused. No power failure looks like damage, or like an older copy. */
+
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -6,6 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { extentNodeProgram } from '../../impl/blob-store/extent-node.ts';
 import { raft } from '../../impl/raft/raft.ts';
 import { type FileCalls, systemCalls } from '../../impl/runtime/file-calls.ts';
+import { frameOf } from '../../impl/runtime/frame.ts';
 import { openStorage, type Storage, type StorageOptions } from '../../impl/runtime/storage.ts';
 import { hasReached, type Position, withWrites } from '../../impl/runtime/timeline.ts';
 import { cases } from '../effort.ts';
@@ -186,4 +188,18 @@ test('after a power failure at any moment, a folder opens and has all that it ha
     }
     rmSync(images, { recursive: true });
   }
+});
+
+test('after an older version, its files are protected, and the count of writes goes on', async () => {
+  const folder = temporaryFolder();
+  const first = await open(folder);
+  await store(first, 0, 'one');
+  first.close();
+  writeFileSync(join(folder, 'records.count'), frameOf(Buffer.alloc(4)));
+  writeFileSync(join(folder, 'files', 'data'), 'two');
+  const second = await open(folder);
+  expect(second.writes()).toBe(first.writes());
+  second.close();
+  rmSync(join(folder, 'files', 'data'));
+  await expect(open(folder)).rejects.toThrow('data is missing');
 });

@@ -105,6 +105,8 @@ export class Serial {
         if (finding?.verdict === 'unknown') return finding;
       }
     }
+    // A rare branch may be taken only with the random numbers of this run.
+    for (const order of closest) isSteady &&= await this.#probe(actual, order, actual.seed);
     if (!isSteady)
       return unknown(
         'not repeatable',
@@ -158,9 +160,9 @@ export class Serial {
   }
 
   /** Learns which values are generated. Returns whether everything else repeats. */
-  async #probe(actual: Recording, order: Order, round: number): Promise<boolean> {
+  async #probe(actual: Recording, order: Order, seed: number): Promise<boolean> {
     const usual = await this.#observe(actual, order, undefined);
-    const other = await this.#observe(actual, order, undefined, { seed: round, hasTicks: true });
+    const other = await this.#observe(actual, order, undefined, { seed, hasTicks: true });
     this.#generated.learnFromRepeat(itemsOf(usual), itemsOf(other));
     if (usual.tables !== undefined) {
       const marked = await this.#observe(actual, order, undefined, {
@@ -181,7 +183,7 @@ export class Serial {
     const pause = (until: number): Omit<Call, 'id'>[] =>
       until > 0 ? [{ type: '', args: {}, until }] : [];
     const calls = [
-      ...pause(variant.seed && actual.startMillis + variant.seed * shiftMillis),
+      ...pause(variant.seed && actual.startMillis + (variant.seed % (repeats + 1)) * shiftMillis),
       ...order.flatMap(({ input }) => [
         ...pause(timing ? actual.times.get(input)![timing] : 0),
         {

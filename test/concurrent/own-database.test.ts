@@ -1,4 +1,5 @@
 /** `env.database` changes only a database that is the test's own. A test is skipped if its server is missing. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -7,6 +8,8 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { markSequences } from '../../concurrent/services/databases/postgres-tables.ts';
+import { onVirtualClock } from '../../concurrent/services/databases/sql-time.ts';
 import { isInstalled, startPostgres, startRedis } from '../../scripts/dev/bench/databases.ts';
 import { serve, url } from './servers.ts';
 import { simulate } from './support.ts';
@@ -76,6 +79,24 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     await expect(use('mine')).rejects.toThrow("somebody's work");
   });
 
+  test('rows that were entered since the last check are not its leftovers', async () => {
+    await fill('app_dev', 0);
+    const seeded = { reset: `${reset}; insert into item values (1)` };
+    for (const _ of [1, 2]) expect(await use('app_dev', seeded)).toBe('[ok]');
+    await sql('app_dev', 'create table immigrations as select generate_series(1, 9)');
+    await expect(use('app_dev')).rejects.toThrow('10 rows');
+  });
+
+  test('a restarted sequence gets its value back after it was marked', async () => {
+    await fill('ids', 0);
+    const admin = new pg.Client(urlOf('ids'));
+    await admin.connect();
+    onTestFinished(() => admin.end());
+    await admin.query('create sequence id; alter sequence id restart with 1000');
+    await admin.query(await markSequences(admin));
+    expect((await admin.query("select nextval('id')::int")).rows).toEqual([{ nextval: 1000 }]);
+  });
+
   test('the code reaches only the databases that were named and admitted', async () => {
     await fill('other', 200);
     const run = (options?: object) =>
@@ -138,7 +159,17 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
 
   test("another program's database is refused, and its neighbour is not", async () => {
     await connectOther(`new (require('ioredis').Redis)('${url}').ping()`);
+    const own = new Redis(`${url}/2`);
+    onTestFinished(() => own.disconnect());
+    await own.ping();
     await expect(use('', 'FLUSHDB')).rejects.toThrow('1 key, and another program');
     for (const _ of [1, 2]) expect(await use('/1', 'SET k 1')).toBe('[ok]');
   });
 });
+
+test.each(["raise 'no update after current_date'", "execute 'select $1' using 'current_date'"])(
+  'the virtual clock leaves the text in %s',
+  (body) => {
+    expect(onVirtualClock(body, () => {}, true)).toBe(body);
+  },
+);

@@ -79,3 +79,8 @@ test('a result by chance is unknown, and nothing to compare is vacuous', async (
   );
   expect(await serial((env) => () => env.work())).toMatch(/^\[vacuous].*no result was compared/);
 });
+
+test('a rare random branch is no violation', async () => {
+  const open = () => () => (Math.random() < 0.02 ? ['audited'] : []);
+  expect(await serial(open, { runs: 200, callsMax: 1 })).not.toContain('[violation]');
+});

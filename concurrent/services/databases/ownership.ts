@@ -60,7 +60,9 @@ export class Ownership {
     const first = await this.#inspect();
     if (first.objection === undefined) return;
     const left = await readFile(this.#note, 'utf8').then(Number, () => Number.NaN);
-    if (Math.abs(first.size - left) <= leftoversMax) return;
+    // Beside large fixtures, other tests may have added or removed a few rows.
+    const tolerance = left > leftoversMax && !first.isShared ? leftoversMax : 0;
+    if (Math.abs(first.size - left) <= tolerance) return;
     await sleep(closingMillis);
     const { objection } = await this.#inspect();
     if (objection === undefined) return;
@@ -71,10 +73,10 @@ export class Ownership {
     );
   }
 
-  async #inspect(): Promise<{ size: number; objection: string | undefined }> {
-    const { size, unit, connections } = await this.#server.usage();
+  async #inspect(): Promise<{ size: number; isShared: boolean; objection: string | undefined }> {
+    const { size, unit, clientPorts } = await this.#server.usage();
     const name = this.#server.database.replace(/[_\d]|(?<=[a-z])(?=[A-Z])/g, ' ');
-    const [isLarge, isShared] = [size > leftoversMax, connections > this.#ownConnections()];
+    const [isLarge, isShared] = [size > leftoversMax, this.#hasOtherClient(clientPorts)];
     const isWork = testWords.test(name)
       ? isLarge && isShared
       : isLarge || (size > 0 && (isShared || workWords.test(name)));
@@ -85,20 +87,30 @@ export class Ownership {
         ? ''
         : ', and its name is not that of a test database';
     const objection = `it has ${amount} ${unit}${size === 1 ? '' : 's'}${sign}`;
-    return { size, objection: isWork ? objection : undefined };
+    return { size, isShared, objection: isWork ? objection : undefined };
   }
 
-  /** Such as that of the test's migrations. They are only counted, since a server in a container sees other addresses. */
-  #ownConnections(): number {
+  /** A server in a container, or on a Unix socket, sees none of our ports, and PostgreSQL hides those of other users. These can only be counted. */
+  #hasOtherClient(clientPorts: readonly number[]): boolean {
+    const own = this.#ownPorts();
+    const others = clientPorts.filter((port) => !own.includes(port));
+    const seesOurPorts = others.length < clientPorts.length;
+    return (seesOurPorts && others.some((port) => port > 0)) || clientPorts.length > own.length;
+  }
+
+  /** Those of this process's connections to the server, such as that of the test's migrations. */
+  #ownPorts(): readonly (number | undefined)[] {
     const { port } = this.#server.address;
     const handles: (Partial<Socket> & { fd?: number })[] = Reflect.get(
       realProcess,
       '_getActiveHandles',
     )();
-    return handles.filter(({ remotePort, readyState, fd }) =>
-      port.startsWith('tcp ')
-        ? port === `tcp ${remotePort}`
-        : readyState === 'open' && remotePort === undefined && fd === undefined,
-    ).length;
+    return handles
+      .filter(({ remotePort, readyState, fd }) =>
+        port.startsWith('tcp ')
+          ? port === `tcp ${remotePort}`
+          : readyState === 'open' && remotePort === undefined && fd === undefined,
+      )
+      .map(({ localPort }) => localPort);
   }
 }

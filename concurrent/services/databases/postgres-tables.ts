@@ -14,7 +14,8 @@ interface Table {
 /** Counting stops here, so that a wrong URL does not scan a large database. */
 const countedRowsMax = 1_000_000;
 /** The tables in which migration tools list what they have applied. */
-const migrationLogs = /migration|schema_history|databasechangelog|sequelizemeta/i;
+const migrationLogs =
+  /(^|\.)"?(_*((knex|prisma|drizzle|kysely|schema|mikro_orm|typeorm)_|pg)?migrations?(_lock)?|flyway_schema_history|databasechangelog(lock)?|sequelizemeta)"?$/i;
 
 /** Without the tables of the system and of extensions. */
 const tablesQuery = `select c.oid::regclass::text as name,
@@ -63,10 +64,17 @@ export async function readTables(admin: Client): Promise<Tables> {
 /** Returns the statements that undo it. */
 export async function markSequences(admin: Client): Promise<string> {
   const { rows } = await admin.query(`
-    select quote_literal(format('%I.%I', schemaname, sequencename)) as name, coalesce(last_value, start_value)::text as value, last_value is not null as called
-    from pg_sequences where schemaname <> '${schema}' and ${sequenceMark} between min_value and max_value`);
-  await admin.query(rows.map(({ name }) => `select setval(${name}, ${sequenceMark});`).join(''));
-  return rows
-    .map(({ name, value, called }) => `select setval(to_regclass(${name}), ${value}, ${called});`)
-    .join('');
+    select name, quote_literal(name) as literal from pg_sequences, format('%I.%I', schemaname, sequencename) name
+    where schemaname <> '${schema}' and ${sequenceMark} between min_value and max_value`);
+  let [mark, undo] = ['', ''];
+  for (const { name, literal } of rows) {
+    // pg_sequences has no value for a sequence that was restarted. No setval is rolled back, so none may fail.
+    const query = `select last_value::text as value, is_called as called, allowed from ${name}, has_sequence_privilege(${literal}, 'update') allowed`;
+    const [{ value, called, allowed }] = (await admin.query(query)).rows;
+    if (!allowed) throw new Refusal(`'serial' needs the privilege to update the sequence ${name}.`);
+    mark += `select setval(${literal}, ${sequenceMark});`;
+    undo += `select setval(to_regclass(${literal}), ${value}, ${called});`;
+  }
+  await admin.query(mark);
+  return undo;
 }

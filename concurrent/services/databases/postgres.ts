@@ -67,7 +67,7 @@ const settingsQuery = `select usename as "superuser" from pg_user where usename 
   select name from pg_settings where name ~ '^(lock|statement|transaction|idle_in_transaction_session)_timeout$' and setting <> '0'`;
 
 /** The type of another user's connection is hidden. */
-const connectionsQuery = `select from pg_stat_activity where datname = current_database() and usesysid is not null
+const connectionsQuery = `select client_port from pg_stat_activity where datname = current_database() and usesysid is not null
   and coalesce(backend_type, 'client backend') = 'client backend'`;
 
 export function openPostgres(url: string): Server {
@@ -98,8 +98,12 @@ export function openPostgres(url: string): Server {
     database,
     async usage() {
       await ready;
-      const { rowCount } = await admin.query(connectionsQuery);
-      return { size: await countRows(admin), unit: 'row', connections: rowCount! };
+      const { rows } = await admin.query(connectionsQuery);
+      return {
+        size: await countRows(admin),
+        unit: 'row',
+        clientPorts: rows.map((row) => row.client_port ?? 0),
+      };
     },
     get realTimeout() {
       return settings.realTimeout;

@@ -229,8 +229,11 @@ export function openRedis(text: string): Server {
       await ready;
       await admin.ask('SELECT', database);
       const clients = String(await admin.ask('CLIENT', 'LIST', 'TYPE', 'normal'));
-      const connections = clients.split(` db=${database} `).length - 1;
-      return { size: Number(await admin.ask('DBSIZE')), unit: 'key', connections };
+      const clientPorts = clients
+        .split('\n')
+        .filter((line) => line.includes(` db=${database} `))
+        .map((line) => Number(/ addr=\S*:(\d+)/.exec(line)?.[1]));
+      return { size: Number(await admin.ask('DBSIZE')), unit: 'key', clientPorts };
     },
     async reset(commands, context) {
       run = { ...context, admin, scripts: new Map(), hasNewDeadlines: false };

@@ -49,7 +49,7 @@ export interface Server {
   /** The database of the test's URL. */
   readonly database: string;
   /** The amount of data in it, and its connections, including Lockstep's. This changes nothing. */
-  usage(): Promise<{ size: number; unit: 'row' | 'key'; connections: number }>;
+  usage(): Promise<{ size: number; unit: 'row' | 'key'; clientPorts: readonly number[] }>;
   /** Why a blocked request may yet be answered in real time, if it may. */
   readonly realTimeout?: string | undefined;
   /** Begins a run, with the test's commands that clean the data. */

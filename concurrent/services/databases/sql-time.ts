@@ -16,6 +16,7 @@ export const keywords: Readonly<Record<string, string>> = {
 export const timeWords =
   'now|_timestamp|current_(time|date)|localtime|timeofday|today|tomorrow|yesterday|pg_sleep|uuidv7|age *[(]';
 const mentionsTime = new RegExp(timeWords, 'i');
+const startsAsSql = /^(e?'|\$[^$]*\$)[\s(]*(select|insert|update|delete|with|where)\b/;
 const functions = /^"?(now|(transaction|statement|clock)_timestamp)"?$/;
 
 /** Whether the parentheses that open at this token contain one argument. */
@@ -63,9 +64,10 @@ export function onVirtualClock(
       .map(({ word }) => word)
       .join(' ');
     const hasBody = /^(do |create (or replace )?(function|procedure)\b)/.test(head);
-    const executes = isBody && tokens.some(({ word }) => word === 'execute');
+    let executes = false;
     for (const [at, token] of tokens.entries()) {
       const { word, text } = token;
+      if (word === 'execute' || word === 'using') executes = isBody && word === 'execute';
       if (word !== 'age' && !mentionsTime.test(word)) continue;
       const [before = '', after, next] = [-1, 1, 2].map((offset) => tokens[at + offset]?.word);
       const isName = /^(\.|as|function)$/.test(before);
@@ -74,7 +76,7 @@ export function onVirtualClock(
       const isCode =
         (hasBody && (before === 'as' || head.startsWith('do'))) ||
         executes ||
-        (isBody && /\b(select|insert|update|where)\b/.test(word));
+        (isBody && startsAsSql.test(word));
       if (real !== undefined) onReal(real);
       else if (functions.test(word) && after === '(' && next === ')' && (isQualified || !isName))
         replace(tokens[isQualified ? at - 2 : at]!, token, `${schema}.${text}`);

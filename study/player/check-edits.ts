@@ -1,7 +1,10 @@
 /** The checks that a reader can start: the model checker, and histories of the code. They run in a worker. */
 
+import type { ReplayOptions } from '../../harness/conformance/checks/replay.ts';
 import { replay } from '../../harness/conformance/checks/replay.ts';
 import { notCheckedRemark } from '../../harness/conformance/result/accounts.ts';
+import type { ReplayResult } from '../../harness/conformance/result/result.ts';
+import { roundsMax } from '../../harness/conformance/run/rounds.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
 import { check } from '../../harness/tla/check.ts';
 import { describeDiagnostics } from '../../harness/tla/describe-diagnostics.ts';
@@ -33,8 +36,6 @@ const limits = { statesMax: 3_000_000, secondsMax: 300 };
 const historiesMax = 40;
 /** A repair is judged mainly by the run of its bug. */
 const repairHistoriesMax = 8;
-/** While the evidence is too little, the search goes on for this many times the model's histories. */
-const effortFactor = 3;
 /** A recording has the last stops of a long run. */
 const stopsMax = 120;
 
@@ -113,12 +114,15 @@ async function playHistories(
   const histories = Math.min(first ? repairHistoriesMax : historiesMax, model.replay.histories);
   // The minimums fit the model's own number of histories. Here, each action and each check must occur once.
   const evidence = { ...model.evidence, operations: 0, effectiveFaults: {} };
-  const result = replay({ ...model, evidence }, player.spec(model.replay.config), {
-    histories,
-    roundsMax: Math.ceil((effortFactor * model.replay.histories) / histories),
-    buildsReport: false,
-    shrinkTriesMax: 200,
-  });
+  const search = (effort: ReplayOptions): ReplayResult =>
+    replay({ ...model, evidence }, player.spec(model.replay.config), {
+      ...effort,
+      buildsReport: false,
+      shrinkTriesMax: 200,
+    });
+  const sample = search({ histories });
+  // The unchanged code reaches all that in the histories of `lockstep replay`.
+  const result = sample.verdict === 'vacuous' ? search({ roundsMax }) : sample;
   const { verdict, failure, shortfalls } = result;
   if (failure === undefined) {
     const passed = `No violation in ${result.histories} runs`;

@@ -2,7 +2,11 @@
 
 import type { ReplayOptions } from '../../harness/conformance/checks/replay.ts';
 import { replay } from '../../harness/conformance/checks/replay.ts';
-import { notCheckedRemark } from '../../harness/conformance/result/accounts.ts';
+import {
+  type Account,
+  notCheckedRemark,
+  sumAccounts,
+} from '../../harness/conformance/result/accounts.ts';
 import type { ReplayResult } from '../../harness/conformance/result/result.ts';
 import { roundsMax } from '../../harness/conformance/run/rounds.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
@@ -36,6 +40,10 @@ const limits = { statesMax: 3_000_000, secondsMax: 300 };
 const historiesMax = 40;
 /** A repair is judged mainly by the run of its bug. */
 const repairHistoriesMax = 8;
+/** The page's copy of a model lacks these. It has the events of the scenarios, but not their assertions. */
+const notInPage = (['configs', 'scenarios', 'soak.checks', 'soak.bounds'] as const).map(
+  (kind): Account => ({ kind, name: '', count: 0, required: false }),
+);
 /** A recording has the last stops of a long run. */
 const stopsMax = 120;
 
@@ -103,7 +111,10 @@ async function playScenarios(player: Player, { change, first }: NonNullable<Chec
     const failed = failureOf(await player.play(script, change));
     if (failed !== undefined) return failed;
   }
-  return { verdict: 'ok', words: `No violation in ${scripts.length} runs.` } as const;
+  return {
+    verdict: 'ok',
+    words: `No violation in ${scripts.length} runs, without their own assertions.`,
+  } as const;
 }
 
 async function playHistories(
@@ -112,23 +123,24 @@ async function playHistories(
 ): Promise<Outcome> {
   const model = await player.model(change);
   const histories = Math.min(first ? repairHistoriesMax : historiesMax, model.replay.histories);
-  // The minimums fit the model's own number of histories. Here, each action and each check must occur once.
+  // The minimums fit the model's own number of histories. Here, each action must occur once.
   const evidence = { ...model.evidence, operations: 0, effectiveFaults: {} };
   const search = (effort: ReplayOptions): ReplayResult =>
     replay({ ...model, evidence }, player.spec(model.replay.config), {
       ...effort,
+      isSample: true,
       buildsReport: false,
       shrinkTriesMax: 200,
     });
   const sample = search({ histories });
-  // The unchanged code reaches all that in the histories of `lockstep replay`.
+  // The unchanged code takes them all in the histories of `lockstep replay`.
   const result = sample.verdict === 'vacuous' ? search({ roundsMax }) : sample;
   const { verdict, failure, shortfalls } = result;
   if (failure === undefined) {
     const passed = `No violation in ${result.histories} runs`;
     if (verdict !== 'ok') return { verdict: 'unknown', words: `${passed}, but ${shortfalls[0]}.` };
-    const remark = notCheckedRemark(result);
-    return { verdict, words: `${passed}${remark && `; in them, ${remark}`}.` };
+    const remark = notCheckedRemark({ accounts: sumAccounts(result.accounts, notInPage) });
+    return { verdict, words: `${passed}; in them, ${remark}.` };
   }
   const { events, kind, summary } = failure;
   const script = {

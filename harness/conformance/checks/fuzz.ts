@@ -9,9 +9,13 @@ import type { StoredCorpus } from '../fuzz/stored-corpus.ts';
 import type { FuzzRound } from '../fuzz/tally.ts';
 import type { Model } from '../model/model.ts';
 import type { Feature } from '../replay/features.ts';
+import type { Account, AccountKind } from '../result/accounts.ts';
 import type { FuzzCounts } from '../result/fuzz-result.ts';
 import type { Progress } from '../result/result.ts';
+import { Ledger } from '../run/ledger.ts';
+import { failingScenario } from '../run/play-scenario.ts';
 import { seedOf } from '../run/random.ts';
+import { stageOf } from '../run/stage.ts';
 
 /** The seed of the process with this index, from that of the whole search. */
 export function seedOfProcess(seed: number, index: number): number {
@@ -46,7 +50,7 @@ export interface FuzzProgress extends Progress {
  */
 const effortMax = 15_000_000;
 const pauseSeconds = 0.1;
-/** After this share of the budget, only random histories run while an account is zero. They have every check and fault. */
+/** After this share of the budget, random histories run while an account is zero, up to twice the model's number. They have every check and fault. */
 const catchUpFrom = 0.6;
 const catchingUp: readonly Search[] = ['histories', 'down', 'drawn', 'timed'];
 
@@ -61,8 +65,11 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
   };
   const fuzzer = new Fuzzer(model, spec, { seed, onState, isSample: options.isSample });
   const { counts, ledger } = fuzzer;
+  let catchUpRuns = 2 * model.replay.histories;
   const mustCatchUp = (): boolean =>
-    Math.max(now / seconds, counts.events / events) > catchUpFrom && ledger.hasShortfalls();
+    Math.max(now / seconds, counts.events / events) > catchUpFrom &&
+    ledger.hasShortfalls() &&
+    catchUpRuns-- > 0;
   let isRestored = false;
   function* work(): Generator<void> {
     for (const corpus of corpora) yield* fuzzer.restore(corpus);
@@ -87,8 +94,26 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
     states: [...states.values()],
     ...corpus,
   };
-  if (fuzzer.failing === undefined) return round;
+  if (fuzzer.failing === undefined)
+    return { ...round, accounts: besideScenarios(ledger, model, spec) };
   const { session, checks, run } = fuzzer.failing;
   activate(session.spec);
   return { ...round, failure: shrinkAndReport(session, checks, run, options) };
+}
+
+/** A model may leave a property or a mapping to its scenarios. The search then only names its zero. */
+function besideScenarios(ledger: Ledger, model: Model, spec: Spec): readonly Account[] {
+  if (!ledger.hasShortfalls()) return ledger.total();
+  const scripted = new Ledger(model, 'sample');
+  const { session, checks } = stageOf(model, spec);
+  failingScenario(session, checks, model.scenarios, (run) => scripted.addRun(run, model));
+  const kinds: readonly AccountKind[] = ['specification', 'invariants', 'stepProperties'];
+  const reached = scripted.total().filter(({ kind, count }) => count > 0 && kinds.includes(kind));
+  return ledger
+    .total()
+    .map((account) =>
+      reached.some(({ kind, name }) => kind === account.kind && name === account.name)
+        ? { ...account, required: false }
+        : account,
+    );
 }

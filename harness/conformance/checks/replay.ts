@@ -35,6 +35,8 @@ export interface ReplayOptions extends ReportOptions, SearchOptions {
   readonly seed?: number;
   /** While the evidence is too little, further rounds of as many histories follow, up to this number in all. Default: 1. */
   readonly roundsMax?: number;
+  /** An account of zero is only named. The model's `evidence` still applies. */
+  readonly isSample?: boolean;
   /** Milliseconds, from any origin. */
   readonly clock?: () => number;
   readonly cache?: SessionCache | undefined;
@@ -53,7 +55,7 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
   const { session, checks } = fixed;
   const meter = createMeter(model, session);
   const depthMeter = new DepthMeter(model, { warns: options.buildsReport !== false });
-  const ledger = new Ledger(model, 'search');
+  const ledger = new Ledger(model, options.isSample ? 'sample' : 'search');
   ledger.declareFormulas(spec.undecided);
   const onRun: OnRun = (stage, run) => {
     meter.add(run, run.refused, stage.session, stage.checks.model);

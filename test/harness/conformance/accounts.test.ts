@@ -199,3 +199,17 @@ test('the IDs that are keys of an object count towards the size of a state', () 
   const sizeOf = (seen: object) => sizesOf('stateGrowth', [{ state: { seen } } as never]).bytes;
   expect(sizeOf({ 'request-1': true })).toBeGreaterThan('request-1'.length);
 });
+
+test('fuzz only names a property that is left to a scenario', async () => {
+  const invariants = [nodeInvariant<Server>('of c1', ({ last }) => last?.has('c1'), always)];
+  const { workload } = tallyWith({}).replay;
+  const ofOthers: typeof workload = (world) =>
+    workload(world).filter((event) => 'node' in event && event.node !== 'c1');
+  const result = await searches.fuzz(
+    tallyWith({ invariants, replay: { workload: ofOthers, faults: [] } }),
+  );
+  expect([result.verdict, notCheckedRemark(result)]).toEqual([
+    'ok',
+    expect.stringContaining('invariants'),
+  ]);
+});

@@ -142,12 +142,12 @@ const ways: Record<string, Way> = {
     },
   ],
   "the study site's editor": [
-    notInReplay,
+    notInRuns,
     async (model) => {
       const spec = await specOf(model);
       const player = {
         data: { scenarios: [] },
-        model: () => model,
+        model: () => ({ ...model, scenarios: [], soak: undefined }),
         spec: () => spec,
         play: () => ({ findings: [] }),
       };

@@ -383,7 +383,7 @@ describe('nodes that stay down', () => {
     expect([verdict, depth?.survived]).toEqual(['ok', expect.any(Number)]);
     const reliable = modelWith({}, { ...scope, crashable: [server] }, protocol);
     expect(replay(reliable, spec).shortfalls).toEqual([
-      'no history settled with a node of `survives` down',
+      'no history settled with spare of `survives` down',
     ]);
   });
 

@@ -41,6 +41,7 @@ describe('a correct implementation', () => {
     const { seconds: _, ...result } = run();
     // Four stages of each client and a crash or none: 32 states; the counts are regression anchors.
     expect(result).toEqual({
+      accounts: expect.any(Array),
       verdict: 'ok',
       config: 'MCTallyRefine.cfg',
       scope: {

@@ -2,6 +2,7 @@
 
 import { defineMapping } from '../../../../harness/conformance/model/mapping.ts';
 import type { Model } from '../../../../harness/conformance/model/model.ts';
+import { noConfig } from '../../../../harness/conformance/model/no-specification.ts';
 import { grammarFiles } from '../../../../harness/files.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
 import { loadSpec } from '../../../../harness/tla/engine.ts';
@@ -26,7 +27,7 @@ export function modelOf(
   scope: Partial<Model['replay']>,
   timed: NonNullable<Model['timed']>,
 ): Model {
-  const base = { config: 'Any.cfg', protocol, options: {}, workload: () => workload };
+  const base = { config: noConfig, protocol, options: {}, workload: () => workload };
   const bounds = { ...base, faults: [], crashesMax: 0 };
   return {
     name: protocol.name,

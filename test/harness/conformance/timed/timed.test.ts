@@ -234,7 +234,13 @@ describe('a retransmitter', () => {
       actions: { input: 'stutter' },
     });
     const blamed = (ticks: number) => {
-      const scope = { faults: ['loss'], crashesMax: 0, clock: { share: 1 }, eventsMax: 8 } as const;
+      const scope = {
+        config: 'Any.cfg',
+        faults: ['loss'],
+        crashesMax: 0,
+        clock: { share: 1 },
+        eventsMax: 8,
+      } as const;
       return check({ ...model(retransmitter({ ticks }), [resent], scope), mapping }).failure
         ?.guilty;
     };

@@ -30,11 +30,11 @@ describe.each([
   test('docs/api.md lists exactly its exports', () => {
     // The page has a table of the names that have been replaced, and otherwise uses the current ones.
     const replaced = exported.filter(({ name, declared }) => name !== declared);
-    const isCurrent = (name: string) => !replaced.some(({ declared }) => declared === name);
+    const isCurrent = (name: string) => !replaced.some((older) => older.name === name);
     const names = exported.map(({ name }) => name).filter(isCurrent);
     expect(names).not.toEqual([]);
     expect(listed(entry).toSorted()).toEqual(names.toSorted());
     for (const { name, declared } of replaced)
-      expect(page).toContain(`| \`${declared}\` | \`${name}\` |`);
+      expect(page).toContain(`| \`${name}\` | \`${declared}\` |`);
   });
 });

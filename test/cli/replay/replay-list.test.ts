@@ -37,7 +37,7 @@ it('an event that cannot happen is named with the reason, and the run is no plai
     '  event 1, crash: tm is down',
     '  event 2, deliver Yes rm1 -> tm: no such message is in flight',
     '  event 3, restart: there is no node x',
-    '[ok] for 1 of 4 events',
+    expect.stringContaining('[ok] for 1 of 4 events  not checked: '),
     '',
   ]);
   expect(code).toBe(0);
@@ -52,7 +52,10 @@ it('calls that the workload does not offer are replayed if all checks pass with 
   const commit = { type: 'call', node: 'client', operation: { type: 'commit' } };
   const answer = { type: 'input', node: 'client', input: { type: 'give up' } };
   const events = [commit, answer, commit, answer, commit];
-  expect(await said('two-phase-commit', events)).toEqual({ code: 0, text: '5 events\n[ok]\n' });
+  expect(await said('two-phase-commit', events)).toEqual({
+    code: 0,
+    text: expect.stringMatching(/^5 events\n\[ok\] {2}not checked: .*\n$/),
+  });
 });
 
 it("a run without a call that leaves the specification's bounds proves nothing about it", async () => {
@@ -98,5 +101,8 @@ it('a failing list without a clock gets a hint if the model always has one', asy
   const crash = { type: 'crash', node: 'alice' };
   const start = { type: 'startClock', delay: 3 };
   expect((await said('clock-sync', [crash])).text).toContain(`with ${JSON.stringify(start)}`);
-  expect(await said('clock-sync', [start, crash])).toEqual({ code: 0, text: '2 events\n[ok]\n' });
+  expect(await said('clock-sync', [start, crash])).toEqual({
+    code: 0,
+    text: expect.stringMatching(/^2 events\n\[ok\] {2}not checked: .*\n$/),
+  });
 });

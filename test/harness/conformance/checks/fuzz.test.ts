@@ -42,8 +42,8 @@ test('verify fails for what only its part `fuzz` finds', async () => {
   const evidence = { operations: 0, effectiveFaults: {} };
   const replay = { ...model.replay, histories: 1, eventsMax: 1 };
   const result = await verify({ ...model, invariants, evidence, replay }, { specs: '' });
-  expect([result.replay.verdict, result.fuzz?.verdict, result.verdict]).toEqual([
-    'ok',
+  expect([result.replay.failure, result.fuzz?.verdict, result.verdict]).toEqual([
+    undefined,
     'violation',
     'violation',
   ]);

@@ -49,5 +49,5 @@ describe('a scenario built as a chain', () => {
 });
 
 test('an empty description of a problem is still a failure', () => {
-  expect(allChecks(() => '', textIs(twoParts, twoParts()))(run)).toBe('');
+  expect(allChecks(() => '', textIs(twoParts, twoParts()))(run)).toBe('it does not hold');
 });

@@ -13,7 +13,7 @@ const asked = (events: Scenario['events'], wrong: Scenario['wrong'] = () => unde
   const model = tallyModel({
     model: { scenarios, evidence: { operations: 0, effectiveFaults: {} } },
   });
-  return replay(model, tallySpec('replay'), { histories: 1 });
+  return replay(model, tallySpec('replay'), { histories: 1, isSample: true });
 };
 
 describe('a scenario', () => {

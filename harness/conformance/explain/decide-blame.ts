@@ -90,10 +90,7 @@ export function assignBlame(
     case 'condition':
       return blameSharedFailure(session, checks, run, begin('last'));
     case 'settled':
-      return {
-        party: 'implementation',
-        reason: 'every step was allowed, but the code did not make the required progress',
-      };
+      return blameLackOfProgress(found, searches);
     case 'scenario':
       if (found.hasThrown)
         return {
@@ -110,6 +107,16 @@ export function assignBlame(
         ? blameEvaluationError(session, run, searches)
         : blameThrower(found, searches);
   }
+}
+
+/** A fair action may be enabled at rest only because the specification allows too much. */
+function blameLackOfProgress({ name }: Finding, searches: Searches): Blame {
+  const problem = name.startsWith('fair ') ? searches.specProblem() : undefined;
+  if (problem?.broken === true) return { party: 'specification', reason: problem.reason };
+  return {
+    party: 'implementation',
+    reason: 'every step was allowed, but the code did not make the required progress',
+  };
 }
 
 /** A mapping may throw on a state that only wrong code reaches. */

@@ -1,6 +1,6 @@
 /**
  * Who may import whom (ARCHITECTURE.md, import rules). Type imports count.
- * Specifiers that are computed at run time are not seen; only scripts/ has any.
+ * Specifiers that are computed at run time are not checked.
  */
 import { posix } from 'node:path';
 import { ts } from 'ts-morph';
@@ -93,9 +93,24 @@ export function importDirection(tree: Tree): readonly Finding[] {
 
 /** The folders of harness/conformance, from the lowest layer to the highest. */
 const layers = [
-  ...['lib', 'model', 'result', 'mapping', 'run', 'shrink'],
-  ...['replay', 'fuzz', 'refine', 'drive', 'soak'],
-  ...['explain', 'checks', 'mutants', 'analysis', 'unchecked', 'report', 'api.ts'],
+  'lib',
+  'model',
+  'result',
+  'mapping',
+  'run',
+  'shrink',
+  'replay',
+  'fuzz',
+  'refine',
+  'drive',
+  'soak',
+  'explain',
+  'checks',
+  'mutants',
+  'analysis',
+  'unchecked',
+  'report',
+  'api.ts',
 ];
 
 /** Each folder imports only those below it, so there is no cycle between them. */

@@ -71,6 +71,8 @@ export type Report =
  * the next process.
  */
 export function nodeProcess(): Promise<void> {
+  // The parent has loaded the same model.
+  redirectWarnings(() => {});
   // The parent handles Ctrl-C and stops the nodes.
   process.on('SIGINT', () => {});
   process.once('disconnect', () => process.exit());
@@ -149,8 +151,6 @@ class NodeHost {
     hasFaultyDisk,
     ...settings
   }: NodeSettings): Promise<void> {
-    // The parent has loaded the same model.
-    redirectWarnings(() => {});
     const located: LocatedModel = await locateModel(word);
     const model = keepsJournal ? withinBounds(located) : located;
     const networkFaults = networkFaultInjector(model.replay);

@@ -37,8 +37,8 @@ test('the report names the sources, and the text that became numbers', async () 
 describe('the order of a writer', () => {
   const granted = [at(1, 'won node=a'), at(2, 'won node=b'), at(2, 'quit node=a')];
 
-  test('holds when its lines name several nodes, unless they are declared as writers', async () => {
-    expect(await check({ log: granted })).toMatchObject({
+  test('holds in the log of a node that names several, unless they are declared as writers', async () => {
+    expect(await check({ 'a.log': granted })).toMatchObject({
       failure: { line: 2 },
       remarks: expect.arrayContaining([expect.stringContaining('but ok if each node')]),
     });
@@ -50,6 +50,7 @@ describe('the order of a writer', () => {
 
   test.each([
     ['time that runs backwards', [at(1, 'won node=a'), at(3, 'won node=b'), at(2, 'quit node=a')]],
+    ['tied times of two nodes', granted],
     ['nodes in its messages', [at(1, 'a has won'), at(2, 'b has won'), at(2, 'a has quit')]],
   ])('is in doubt in a file with %s, until the user decides', async (_, log) => {
     expect(await check({ log })).toMatchObject(unknown('fileOrder'));
@@ -63,6 +64,20 @@ describe('the order of a writer', () => {
     const named = events('{id} is up=Elect(id, _)', '{id} is down=Resign(id)');
     expect(await check({ log }, ...named)).toMatchObject(unknown('names its writer'));
     expect((await check({ log }, ...named, '--node-field', 'id')).verdict).toBe('ok');
+  });
+
+  test('is in doubt at tied times if any argument may name the writer', async () => {
+    const log = (second: number) => [at(1, 'up id=a'), at(2, 'up id=b'), at(second, 'down id=a')];
+    const named = events('up=Elect(id, _)', 'down=Resign(id)');
+    expect(await check({ log: log(2) }, ...named)).toMatchObject(unknown('id in log names'));
+    expect((await check({ log: log(3) }, ...named)).verdict).toBe('violation');
+  });
+
+  test('is in doubt at tied times if a merge is sorted by its text', async () => {
+    const run = (...log: string[]) => check({ log }, '--node-field', 'node');
+    const sorted = [at(1, 'a has quit'), at(1, 'a has won'), at(2, 'b has won')];
+    expect(await run(...sorted)).toMatchObject(unknown('sorted by its text'));
+    expect((await run(...sorted, at(2, 'b has quit'))).verdict).toBe('violation');
   });
 
   test('is in doubt in concatenated logs without a node', async () => {
@@ -273,10 +288,59 @@ test.each([
   ['rejected', [at(2, 'quit'), at(1, 'won')]],
   ['accepted', [at(2, 'won'), at(1, 'quit')]],
   ['rejected for events with one time', [at(2, 'quit'), at(2, 'won'), at(1, 'started')]],
+  ['accepted below a title', ['Export', at(2, 'won'), at(2, 'quit'), at(1, 'started'), '3 rows']],
+  [
+    'accepted as JSON',
+    [
+      { time: 2, msg: 'won' },
+      { time: 2, msg: 'quit' },
+      { time: 1, msg: 'up' },
+    ],
+  ],
 ])('a log with the newest line first is not %s', async (_, lines) => {
   expect(await check({ 'a.log': lines })).toMatchObject(
     unknown('newest line comes first in a.log'),
   );
+});
+
+test('two reversed events are in doubt beside a log that ascends', async () => {
+  const files = { 'a.log': [at(2, 'won'), at(1, 'quit')], 'b.log': [at(3, 'won'), at(4, 'quit')] };
+  expect(await check(files)).toMatchObject(unknown('newest line comes first in a.log'));
+});
+
+describe('a field inside the text of a message', () => {
+  const drop = events('DROP {...}=Resign(node)');
+  const files = (line: string, name = 'a.log') => ({ [name]: [at(1, 'won node=a'), line] });
+  const texts = ['DROP x WHERE node=b', `DROP '{"node":"b"}'`, 'DROP x WHERE msg=1 AND node=b'];
+
+  test.each(texts)('is in doubt in %s, until the user decides', async (text) => {
+    const logs = files(at(2, text));
+    expect(await check(logs, ...drop)).toMatchObject(unknown('only text'));
+    expect((await check(logs, ...drop, '--node-field', 'node')).verdict).toBe('violation');
+  });
+
+  test.each(texts)("is text in PostgreSQL's %s", async (text) => {
+    const line = `2031-05-06 07:08:02 [7] LOG:  statement: ${text}`;
+    expect((await check(files(line), ...drop)).verdict).toBe('ok');
+  });
+
+  test('hides no violation, and is text if the pattern gives it another name', async () => {
+    const logs = files(at(2, 'DROP x node=a'), 'b.log');
+    expect(await check(logs, ...drop)).toMatchObject(unknown('only text'));
+    const renamed = events('DROP {...} node={peer}=Resign(node)');
+    expect((await check(logs, ...renamed)).verdict).toBe('violation');
+  });
+
+  test('counts if nothing else names the node', async () => {
+    expect((await check(files(at(2, 'DROP x node=a'), 'all.log'), ...drop)).verdict).toBe('ok');
+  });
+
+  test('neither makes an event nor hides one', async () => {
+    const logs = files(at(2, 'SELECT id WHERE event=won'));
+    expect(await check(logs)).toMatchObject(unknown('a.log:2 is no event'));
+    const rule = events('SET event={e}=Elect(node, _)');
+    expect(await check(files(at(2, 'SET event=7')), ...rule)).toMatchObject(unknown('plain text'));
+  });
 });
 
 test.each(['a.log.1', 'a.log.bak'])('lines that are also in %s are no violation', async (older) => {

@@ -166,7 +166,7 @@ describe('order', () => {
   });
 
   test("a clock that is set back is reported, and the node's own order holds", async () => {
-    write('n1.log', at(50, 'got'), at(10, 'left'));
+    write('n1.log', at(50, 'got'), at(10, 'left'), at(60, 'got'));
     write('n2.log', at(20, 'got'), at(30, 'left'));
     const { verdict, remarks } = await merged();
     expect(verdict).toBe('ok');

@@ -5,7 +5,7 @@
 import { dateIn } from './dates.ts';
 import type { LogRecord } from './log-records.ts';
 import type { Meaning, Messages } from './messages.ts';
-import { hostOf } from './prefix.ts';
+import { hostOf, postgresLevel } from './prefix.ts';
 
 /** Whether indented lines are read as parts of the message before them. */
 export type Indented = 'joined' | 'apart';
@@ -17,8 +17,6 @@ interface ReadRecord {
   readonly only?: Indented | undefined;
 }
 
-const postgresLevel =
-  /\b(?:LOG|STATEMENT|DETAIL|HINT|CONTEXT|QUERY|DEBUG|INFO|NOTICE|WARNING|ERROR|FATAL|PANIC): {2}(?! )/;
 /** A collector puts its prefix before the tab, and syslog writes the tab in octal. */
 const postgresIndent = /^(?:[^\t]*?[|\]:Z] )??(?:\t|#011)/;
 

@@ -9,6 +9,7 @@ import { groupedBy, inSuccession, type NodeNames, rotatedLogs } from './file-nam
 import type { Leads } from './leads.ts';
 import type { LogFile, StoredEvent } from './log-file.ts';
 import type { LogMapping } from './log-mapping.ts';
+import { textOf } from './log-records.ts';
 import { overlapsOf } from './overlaps.ts';
 import { runsBackwards } from './timestamps.ts';
 import type { Interpretation } from './writers.ts';
@@ -21,7 +22,7 @@ export interface Evidence {
   readonly leads: Leads;
   readonly names: NodeNames;
   /** The first line with a second reading of its values, its time or its extent, as `Rival.reading` words it. */
-  readonly ambiguous: { values?: string; time?: string; indented?: string };
+  readonly ambiguous: { values?: string; time?: string; indented?: string; quoted?: string };
 }
 
 interface Guess extends Omit<Rival, 'trace'> {
@@ -69,13 +70,14 @@ export function guessesOf(evidence: Evidence, chosen: Interpretation): readonly 
     ...aboutOverlaps(evidence, chosen),
     ...aboutDirection(evidence),
     ...aboutWriters(evidence, chosen),
+    ...aboutSorting(evidence, chosen),
     ...aboutConcatenation(evidence, chosen),
     ...aboutParts(evidence, chosen),
     ...aboutZones(evidence, chosen),
   ];
 }
 
-function* aboutLines({ leads, ambiguous }: Evidence): Generator<Guess> {
+function* aboutLines({ leads, ambiguous, names }: Evidence): Generator<Guess> {
   const doubtful = leads.doubtful();
   for (const dropped of [
     ...doubtful.map((lead) => [lead]),
@@ -100,6 +102,18 @@ function* aboutLines({ leads, ambiguous }: Evidence): Generator<Guess> {
       hint: 'use a pattern that fits in only one way, or a key that the line does not repeat',
       change: { reread: (event) => ({ ...event, values: event.otherValues ?? event.values }) },
     };
+  if (ambiguous.quoted !== undefined)
+    yield {
+      reading: ambiguous.quoted,
+      hint: 'confirm the field with --node-field, or give it another name in the pattern, as in node={peer}',
+      change: {
+        reread(event, file) {
+          const other = { ...event, ...event.asText };
+          const losesNode = event.values.node !== undefined && other.values.node === undefined;
+          return losesNode && !isNamedAfterNode(file, names) ? event : other;
+        },
+      },
+    };
   if (ambiguous.time !== undefined)
     yield {
       reading: ambiguous.time,
@@ -108,9 +122,13 @@ function* aboutLines({ leads, ambiguous }: Evidence): Generator<Guess> {
     };
 }
 
+function isNamedAfterNode(file: LogFile, names: NodeNames): boolean {
+  return [...(names.get(file)?.values() ?? [])].every(({ isCertain }) => isCertain);
+}
+
 /** The node of a line may be its writer, or only its subject. */
 function* aboutWriters(
-  { mapping }: Evidence,
+  { mapping, names }: Evidence,
   { logs, writerOf }: Interpretation,
 ): Generator<Guess> {
   const mixed = logs.filter((parts) => parts.some(({ isMixed }) => isMixed)).flat();
@@ -118,14 +136,12 @@ function* aboutWriters(
     writerOf: (file) => (files.includes(file) ? kind : writerOf(file)),
   });
   const whole = mixed.filter((file) => writerOf(file) === 'host');
-  const mayBeMerged = ({ isMixed, isGrouped, hasNodeInMessage }: LogFile): boolean =>
-    isMixed && logs.length === 1 && (isGrouped || hasNodeInMessage);
   if (whole.length > 0)
     yield {
       reading: `each node wrote its own lines of ${namesOf(whole)}`,
       hint: writerHint,
       against: 'violation',
-      isRemark: !mapping.skew && !whole.some(mayBeMerged),
+      isRemark: !mapping.skew && whole.every((file) => isNamedAfterNode(file, names)),
       change: swapped(whole, 'node'),
     };
   const split = mixed.filter(
@@ -140,20 +156,50 @@ function* aboutWriters(
     };
 }
 
-/** Where no line has a node, time that runs backwards is a sign of `cat`, and messages that begin with a name allow for `sort`. */
+/** A file may be a merge by time, which puts lines with one time in an arbitrary order. */
+function* aboutSorting({ files, names }: Evidence, { writerOf }: Interpretation): Generator<Guess> {
+  const isSeveral = ({ size }: ReadonlySet<unknown>): boolean => size > 1 && size <= runsMax;
+  for (const file of files) {
+    const { name, nodes, hosts, subjects, shared, isSorted, first } = file;
+    if (first === undefined || writerOf(file) === 'file') continue;
+    if (hosts.size === 1 && isNamedAfterNode(file, names)) continue;
+    const lacksNodes = hosts.size === 1 && nodes.has(undefined) && !file.needsNode;
+    const fields = [...shared].flatMap(([field, values]) => (isSeveral(values) ? [field] : []));
+    const candidates = lacksNodes ? [...(isSeveral(subjects) ? [undefined] : []), ...fields] : [];
+    for (const field of candidates)
+      yield {
+        reading: `${field ?? 'the first word of a message'} in ${name} names its writer`,
+        hint: writerHint,
+        against: 'violation',
+        change: {
+          writerOf: (each) => (each === file ? 'node' : writerOf(each)),
+          reread: (event, each) =>
+            each === file
+              ? {
+                  ...event,
+                  node: field === undefined ? event.subject : textOf(event.values[field]),
+                }
+              : event,
+        },
+      };
+    const hasTies = file.forwardSteps < file.length - 1;
+    if (isSorted && hasTies && (nodes.size > 1 || hosts.size > 1 || candidates.length > 0))
+      yield {
+        reading: `${name} was sorted by its text, which reorders lines with one time`,
+        hint: 'pass the original files, or confirm the order with "fileOrder": true in the mapping',
+        against: 'violation',
+        change: { writerOf: (each) => (each === file ? 'tie' : writerOf(each)) },
+      };
+  }
+}
+
+/** Where no line has a node, time that runs backwards is a sign of `cat`. */
 function* aboutConcatenation({ files }: Evidence, { writerOf }: Interpretation): Generator<Guess> {
   const [file] = files;
   if (file === undefined || files.length > 1 || writerOf(file) === 'file' || file.hosts.size > 1)
     return;
-  const { needsNode, isMixed, nodes, subjects, backwardSteps, first } = file;
-  if (needsNode || isMixed || !nodes.has(undefined) || first === undefined) return;
-  if (subjects.size > 1 && subjects.size <= runsMax)
-    yield {
-      reading: `the first word of a message in ${file.name} names its writer`,
-      hint: writerHint,
-      against: 'violation',
-      change: { writerOf: () => 'node', reread: (event) => ({ ...event, node: event.subject }) },
-    };
+  const { needsNode, isMixed, nodes, backwardSteps } = file;
+  if (needsNode || isMixed || !nodes.has(undefined)) return;
   if (backwardSteps > 0 && backwardSteps <= runsMax)
     yield {
       reading: `another node's log begins wherever the time of ${file.name} runs backwards`,
@@ -173,18 +219,12 @@ function* aboutDirection({ files, mapping }: Evidence): Generator<Guess> {
       backwardSteps > 0 || (top && bottom && runsBackwards(top, bottom)),
   );
   if (descending.length === 0 || mapping.fileOrder === true) return;
-  // One step back beside logs that run forwards is a clock that was set, unless the specification refuses that order.
-  const isClockStep =
-    reversible.length < files.length &&
-    descending.length === 1 &&
-    descending[0]?.backwardSteps === 1;
   for (const reversed of reversible.length > descending.length
     ? [descending, reversible]
     : [descending])
     yield {
       reading: `the newest line comes first in ${namesOf(reversed)}`,
       hint: 'put the oldest line first, as tac does, or confirm the order with "fileOrder": true in the mapping',
-      ...(isClockStep && { against: 'violation' }),
       change: {
         eventsOf(file) {
           const events = file.events();

@@ -2,7 +2,7 @@
 import type { List } from '../trace/list.ts';
 import type { Indented } from './continuations.ts';
 import type { Timestamp } from './dates.ts';
-import type { Fields } from './log-records.ts';
+import { type Fields, textOf } from './log-records.ts';
 import { type Scratch, Spool } from './spool.ts';
 import { runsBackwards } from './timestamps.ts';
 
@@ -27,6 +27,8 @@ export interface StoredEvent {
   /** The second reading, if the line has one. */
   readonly otherValues: Fields | undefined;
   readonly otherTime: string | undefined;
+  /** The reading in which the fields inside the message are only text, if that differs. */
+  readonly asText: Pick<StoredEvent, 'values' | 'node'> | undefined;
 }
 
 /** Beyond this many, the nodes of a file are not told apart as evidence. */
@@ -37,19 +39,22 @@ export class LogFile {
   readonly nodes = new Set<string | undefined>();
   readonly hosts = new Set<string | undefined>();
   readonly subjects = new Set<string | undefined>();
-  /** The dates in the first and the last line, whether or not those are events. */
+  /** The times of the first and the last line that have one, whether or not those are events. */
   edges: readonly (Timestamp | undefined)[] = [];
   /** The times of the first and the last event. */
   first: Timestamp | undefined;
   last: Timestamp | undefined;
   backwardSteps = 0;
   forwardSteps = 0;
+  /** The values of each placeholder that all events have. Any of these may name the writer. */
+  readonly shared = new Map<string, Set<string>>();
+  /** Whether the events are in alphabetical order, as `sort` leaves them. */
+  isSorted = true;
+  #lastText = '';
   /** Whether each node's lines are in one piece, as `cat` leaves them. */
   isGrouped = true;
   /** Whether the lines of one host, or those without a host, name several nodes. */
   isMixed = false;
-  /** Whether a pattern takes the node out of a message. */
-  hasNodeInMessage = false;
   /** Whether a rule needs the node of a line that names none. */
   needsNode = false;
   readonly #events: Spool<StoredEvent>;
@@ -66,8 +71,14 @@ export class LogFile {
     return this.#events.length;
   }
 
-  add(event: StoredEvent, time: Timestamp | undefined): void {
-    const { node, host } = event;
+  add(event: StoredEvent, time: Timestamp | undefined, text: string): void {
+    const { node, host, values } = event;
+    this.isSorted &&= this.#lastText <= text || this.#lastText.localeCompare(text, 'en') <= 0;
+    this.#lastText = text;
+    if (this.length === 0) for (const name of Object.keys(values)) this.shared.set(name, new Set());
+    for (const [name, seen] of this.shared)
+      if (values[name] === undefined || seen.add(textOf(values[name])).size > namesMax)
+        this.shared.delete(name);
     if (this.#lastNodes.has(host) && this.#lastNodes.get(host) !== node) {
       this.isMixed = true;
       this.isGrouped &&= !this.nodes.has(node);

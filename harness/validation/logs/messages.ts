@@ -2,7 +2,7 @@
  * Decides what a record is: an event of the mapping, a line that is certainly none, or a line that may be one and cannot
  * be read. The last kind makes the verdict unknown, so any doubt is resolved in its favour.
  */
-import { unescaped } from './key-values.ts';
+import { pairsOf, unescaped } from './key-values.ts';
 import { isTraceLine, type LogMapping, lineFields, type Rule } from './log-mapping.ts';
 import { type Fields, fieldOf, type LogRecord, textOf, withoutEscapes } from './log-records.ts';
 import { earliestMatchOf, isMentioned, matchOf, type Pattern, patternOf } from './pattern.ts';
@@ -23,6 +23,8 @@ export interface EventMeaning {
   readonly lead?: string | undefined;
   /** The message's first word, if the pattern takes it as a value. */
   readonly subject?: string | undefined;
+  /** The fields outside the message, if the message covers others, as SQL with `node=n2` does. */
+  readonly outside?: Fields | undefined;
   /** The fields, if the pattern fits in a second way or a key is repeated. */
   readonly otherFields?: Fields | undefined;
 }
@@ -100,7 +102,10 @@ export class Messages {
     if (found !== undefined) return found;
     const isZap = zapConsole.test(head);
     const message = isZap ? head.trimEnd().split('\t').at(-1) : own?.message;
-    const why = this.#doubtAbout(record, message) ?? this.#inOtherField(record, own);
+    const why =
+      this.#doubtAbout(record, message) ??
+      this.#inOtherField(record, own) ??
+      this.#inText(record, own);
     return why === undefined ? other(message ?? inHead.at(-1)?.message) : { kind: 'unread', why };
   }
 
@@ -131,10 +136,23 @@ export class Messages {
       : undefined;
   }
 
+  /** What looks like the field with the message may be a part of a message that begins before it. */
+  #inText(record: LogRecord, own: Candidate | undefined): string | undefined {
+    const { text, head } = record;
+    if (own === undefined || head === '' || this.#names !== messageFields) return undefined;
+    const earlier = candidatesIn(text).filter(
+      ({ prefix }) => prefix.length < head.trimEnd().length,
+    );
+    return this.#lookUp(record, earlier)?.kind === 'event'
+      ? `matches a rule as plain text, but not in the field ${own.field} (choose with --message-field)`
+      : undefined;
+  }
+
   /** A rule that accounts for the words before a match takes precedence. */
   #lookUp(record: LogRecord, candidates: readonly Candidate[]): Meaning | undefined {
     const found = this.#firstMatch(record, candidates, this.#patterns);
-    if (found?.kind !== 'event' || !isProse(found.lead ?? '')) return found;
+    if (found?.kind !== 'event' || found.field !== undefined || !isProse(found.lead ?? ''))
+      return found;
     const longer = candidates.filter(({ prefix }) => prefix.length < found.prefix.length);
     const anchored = this.#patterns.filter(({ pattern }) => !beginsOpen(pattern));
     return this.#firstMatch(record, longer, anchored) ?? found;
@@ -279,6 +297,10 @@ function beginsOpen({ literals, names }: Pattern): boolean {
   return literals[0] === '' && names[0]?.endsWith('...') === true;
 }
 
+function endsOpen({ literals, names }: Pattern): boolean {
+  return literals.at(-1) === '' && names.at(-1)?.endsWith('...') === true;
+}
+
 function applied(
   { key, rules, pattern }: Entry,
   record: LogRecord,
@@ -302,7 +324,12 @@ function applied(
       why: `differs from a "where" of ${JSON.stringify(key)} only in case or punctuation`,
     };
   if (rule === undefined) return { ...other(message), hasRule: true };
-  const lead = field !== undefined || beginsOpen(pattern) ? undefined : leadOf(prefix);
+  const hasLead = field === undefined ? !beginsOpen(pattern) : prefix !== '';
+  const lead = hasLead ? leadOf(prefix) : undefined;
+  const coversFields =
+    field === undefined &&
+    record.head !== record.text &&
+    (prefix.length + message.length > record.head.length || endsOpen(pattern));
   const subject = pattern.literals[0] === '' ? values?.[pattern.names[0] ?? ''] : undefined;
   return {
     kind: 'event',
@@ -313,6 +340,7 @@ function applied(
     prefix,
     field,
     lead,
+    outside: coversFields ? { ...outer, ...pairsOf(prefix).fields, ...values } : undefined,
     otherFields,
   };
 }

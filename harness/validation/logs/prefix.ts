@@ -8,6 +8,8 @@ export const delimiter: RegExp = new RegExp(
   String.raw`\t|\s{2,}|(?<!["']):\s|[\]|>]\s|(?<=\s)--?\s|(?<=\.\d{3} )[*#.]\s|:signal-handler \(\d+\)\s|:\d[\d.,]*(?:Z| ?[+-]\d\d(?::?\d\d)?)?\s|(?<=\d )(?:${zoneNames}|[AP]M|(?:UTC|GMT)[+-]\d+)\s|\b(?:${levels})(?::[\w.]+:|\s)`,
   'gi',
 );
+export const postgresLevel: RegExp =
+  /\b(?:LOG|STATEMENT|DETAIL|HINT|CONTEXT|QUERY|DEBUG|INFO|NOTICE|WARNING|ERROR|FATAL|PANIC): {2}(?! )/;
 const anyLevel = new RegExp(String.raw`\b(?:${levels}|LOG)\b`, 'i');
 const upToLevel = new RegExp(String.raw`^[^:]*?\b(?:${levels}|LOG)\b`);
 

@@ -8,7 +8,7 @@ import { checkedHeader, TraceError, type TraceHeader } from '../trace/header.ts'
 import { LineErrors, readEvent, type Trace, type TraceEvent } from '../trace/trace.ts';
 import { Clocks } from './clocks.ts';
 import { type Indented, meaningsOf } from './continuations.ts';
-import { dateIn } from './dates.ts';
+import { Edges } from './edges.ts';
 import { type NodeNames, nodeNames } from './file-names.ts';
 import { type Evidence, guessesOf, likeliestInterpretation } from './guesses.ts';
 import { Leads } from './leads.ts';
@@ -17,7 +17,7 @@ import { filled, type LogMapping } from './log-mapping.ts';
 import { type Fields, fieldOf, type LogRecord, shadowedIn, textOf } from './log-records.ts';
 import { mergeByTime } from './merge.ts';
 import { type EventMeaning, type Meaning, Messages } from './messages.ts';
-import { hostOf } from './prefix.ts';
+import { hostOf, postgresLevel } from './prefix.ts';
 import { alternatives, likeliest, type Strings, stringsOf } from './readings.ts';
 import { Skipped, type Unread } from './skipped.ts';
 import { Sources } from './sources.ts';
@@ -94,9 +94,9 @@ class LogReader {
     let followsEvent = false;
     let cutOff: Unread | undefined;
     let [hasFields, hasBrace] = [false, false];
-    const edges: string[] = [];
+    const edges = new Edges();
     for (const { record, meaning: own, only } of meaningsOf(records, this.#messages)) {
-      edges[Math.min(edges.length, 1)] = record.head;
+      edges.add(record);
       if (cutOff !== undefined) this.#skipped.unread(cutOff);
       cutOff = undefined;
       hasFields ||= record.json !== undefined;
@@ -120,7 +120,7 @@ class LogReader {
         else this.#skipped.unread(unread);
       }
     }
-    log.edges = edges.map(dateIn);
+    log.edges = edges.times(log.first?.kind, this.#mapping.time);
     if (cutOff !== undefined) this.#skipped.cutOff(cutOff);
     if (hasBrace && !hasFields && log.length === 0)
       throw new TraceError(
@@ -142,7 +142,7 @@ class LogReader {
     const { line } = record;
     const at = `${log.name}:${line}`;
     const host = hostOf(record);
-    const fields = host === undefined ? meaning.fields : { host, ...meaning.fields };
+    const { fields, asText } = this.#fieldsOf(meaning, host);
     const { index, names } = this.#templateOf(meaning.template);
     const values = this.#valuesOf(names, fields);
     const otherFields = meaning.otherFields ?? shadowedIn(record, names);
@@ -164,6 +164,9 @@ class LogReader {
     this.#sources.addValues(values);
     const node = this.#nodeOf(key, fields, log);
     log.needsNode ||= node === undefined && names.includes('node');
+    const quoted = asText && [...names, 'node'].find((name) => asText[name] !== fields[name]);
+    if (quoted !== undefined)
+      this.#ambiguous.quoted ??= `the ${quoted} at ${at} is only text in its message`;
     const event: StoredEvent = {
       file: this.#files.length - 1,
       template: index,
@@ -181,8 +184,31 @@ class LogReader {
       only,
       otherValues: differing === undefined ? undefined : other,
       otherTime: second?.time.text,
+      asText:
+        asText && quoted
+          ? { values: this.#valuesOf(names, asText), node: this.#nodeOf(key, asText, log) }
+          : undefined,
     };
-    log.add(event, this.#clocks.add(first?.time, at, log.last));
+    log.add(event, this.#clocks.add(first?.time, at, log.last), record.text);
+  }
+
+  /** If the fields inside a message are only text, they supply just what the mapping needs and finds nowhere else. */
+  #fieldsOf(
+    { fields: own, outside, key, prefix }: EventMeaning,
+    host: string | undefined,
+  ): { readonly fields: Fields; readonly asText?: Fields } {
+    const fields = host === undefined ? own : { host, ...own };
+    if (outside === undefined) return { fields };
+    const { node: _, ...withoutNode } = fields;
+    const asText = {
+      ...(this.#mapping.node === undefined ? withoutNode : fields),
+      ...(host && { host }),
+      ...outside,
+    };
+    // PostgreSQL appends no fields to a message, and `node={peer}` in a pattern says what the pair means.
+    return postgresLevel.test(prefix) || /\bnode=["']?\{/.test(key)
+      ? { fields: asText }
+      : { fields, asText };
   }
 
   #nodeOf(key: string, fields: Fields, log: LogFile): string | undefined {
@@ -190,7 +216,6 @@ class LogReader {
     const node = fieldOf(fields, name) ?? undefined;
     if (node === undefined) return undefined;
     const isInMessage = key.includes(`{${name}}`);
-    log.hasNodeInMessage ||= isInMessage;
     this.#sources.add(
       'node',
       isInMessage ? `{${name}} in the message` : `the field ${name}`,

@@ -12,14 +12,14 @@ import { parseTime, runsBackwards } from './timestamps.ts';
 export interface Interpretation {
   /** The files of each log, oldest first. */
   readonly logs: readonly (readonly LogFile[])[];
-  /** Who wrote a file's lines: one process, each host, each node, or another process wherever time runs backwards. */
-  writerOf(file: LogFile): 'file' | 'host' | 'node' | 'run';
+  /** Who wrote a file's lines: one process, each host, each node, or another process wherever time runs backwards or is tied. */
+  writerOf(file: LogFile): 'file' | 'host' | 'node' | 'run' | 'tie';
   /** The default is `apart`. */
   readonly indented?: Indented;
   /** The events of a file, oldest first. The default is all of them, in the order of the file. */
   eventsOf?(file: LogFile): Iterable<StoredEvent>;
   /** Replaces an event by its other reading, or drops it. */
-  reread?(event: StoredEvent): StoredEvent | undefined;
+  reread?(event: StoredEvent, file: LogFile): StoredEvent | undefined;
   /** The offset from UTC of a file's times that have none, in minutes. */
   offsetOf?(file: LogFile): number;
 }
@@ -48,7 +48,9 @@ export function writersOf(how: Interpretation, scratch: Scratch): readonly Write
         if (last !== undefined && time !== undefined && runsBackwards(last, time)) run++;
         if (time?.nanos !== last?.nanos || pending.length >= pendingMax) flush(pending, file);
         const host = hasHosts ? event.host : undefined;
-        const key = { file: undefined, host, node: event.node ?? host, run }[kind];
+        const key = { file: undefined, host, node: event.node ?? host, run, tie: pending.length }[
+          kind
+        ];
         const writer = byKey.get(key) ?? new WriterLog(scratch);
         byKey.set(key, writer);
         pending.push({ writer, event, time });
@@ -71,7 +73,7 @@ function* timedEvents(
   let time: Timestamp | undefined;
   for (const stored of how.eventsOf?.(file) ?? file.events()) {
     if (stored.only !== undefined && stored.only !== (how.indented ?? 'apart')) continue;
-    const event = how.reread === undefined ? stored : how.reread(stored);
+    const event = how.reread === undefined ? stored : how.reread(stored, file);
     if (event === undefined) continue;
     time = clocks.add(parseTime(event.time), `${file.name}:${event.line}`, time);
     const by = time?.kind === 'absolute' ? 0n : shift;

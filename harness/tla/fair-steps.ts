@@ -82,7 +82,7 @@ function compileFairSteps({ specification }: LoadedSpec): Program {
     reading: 'next',
     textOf: sourceText(texts),
   });
-  const { fairness } = reader.readAssumptions(specification.fairness);
+  const { fairness } = reader.readAssumptions(specification.fairness, 'implied');
   return compileAtoms({
     variables,
     atoms: fairness.flatMap(({ enabled, taken }) =>

@@ -66,18 +66,27 @@ export class FormulaReader {
     return this.visit(expr, placeOf(this.scene), negated);
   }
 
-  /** The conjuncts that are WF or SF, and the rest as one formula. */
-  readAssumptions(exprs: readonly Expr[]): { fairness: Fairness[]; other: Temporal } {
+  /** The conjuncts that are WF or SF, and the rest as one formula. With `implied`, so is F in `c => F` if the constant c holds. */
+  readAssumptions(
+    exprs: readonly Expr[],
+    implied?: 'implied',
+  ): { fairness: Fairness[]; other: Temporal } {
     const fairness: Fairness[] = [];
     const items: Temporal[] = [];
     const visit = (expr: Expr, place: Place): void => {
       const layer = this.layer(expr, place);
       if (layer?.kind === 'fair') fairness.push(this.fairness(layer.expr, layer.place));
       else if (layer?.kind === 'and') for (const [item, at] of layer.items) visit(item, at);
+      else if (implied && this.hasTruePremise(expr, place)) visit(expr.args[1] as Expr, place);
       else items.push(this.visit(expr, place, false));
     };
     for (const expr of exprs) visit(expr, placeOf(this.scene));
     return { fairness, other: junction('and', items) };
+  }
+
+  private hasTruePremise(expr: Expr, place: Place): expr is Expr & { kind: 'builtin'; name: '=>' } {
+    if (expr.kind !== 'builtin' || expr.name !== '=>') return false;
+    return this.constantly(expr.args[0] as Expr, place) === true;
   }
 
   private fairness(expr: FairnessExpr, place: Place): Fairness {

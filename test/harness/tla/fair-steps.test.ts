@@ -9,14 +9,14 @@ import { loadGrammar } from '../../../harness/tla/syntax/grammar.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
-function fairActions(isFair: string, times = 'Nat') {
+function fairActions(isFair: string, times = 'Nat', premise = '') {
   const text = `---- MODULE Clock ----
 EXTENDS Naturals
 VARIABLES now, done
 Tick(time) == time > now /\\ now' = time /\\ UNCHANGED done
 Finish(n) == n \\notin done /\\ done' = done \\cup {n} /\\ UNCHANGED now
 Next == (\\E time \\in ${times} : Tick(time)) \\/ \\E n \\in 1..2 : Finish(n)
-Spec == now = 0 /\\ done = {} /\\ [][Next]_<<now, done>> /\\ WF_<<now, done>>(${isFair})
+Spec == now = 0 /\\ done = {} /\\ [][Next]_<<now, done>> /\\ (${premise} WF_<<now, done>>(${isFair}))
 ====`;
   const spec = loadSpec({
     resolver: memoryResolver({ 'Clock.tla': text }),
@@ -38,4 +38,9 @@ test('a fair action with an infinite domain is an error, and not an empty list',
 test('of a billion successors, only the first are tried', () => {
   expect(fairActions('Tick(5)', '1..1000000000')).toEqual([['Tick', 5]]);
   expect(fairActions('Finish(2)', '1..1000000000')).toBeUndefined();
+});
+
+test('fairness under a constant condition applies if that holds', () => {
+  expect(fairActions('Finish(2)', '1..2', '1 < 2 =>')).toEqual([['Finish', 2]]);
+  expect(fairActions('Finish(2)', '1..2', '2 < 1 =>')).toEqual([]);
 });

@@ -6,6 +6,7 @@
 
 import { sentence } from '../lib/text.ts';
 import { noSpecificationRemark } from '../model/no-specification.ts';
+import { notCheckedRemark } from '../result/accounts.ts';
 import type { Failure } from '../result/result.ts';
 import type { SoakFailure } from '../result/soak-result.ts';
 import { checkingParts, type ProtocolResult, type VerifyResult } from '../result/verify-result.ts';
@@ -69,6 +70,7 @@ function section(
   const next = markup`${again === undefined ? '' : markup`<p class="again">Reproduce with: <code>${again}</code></p>`}
 ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failure, with specification and code side by side</a></p>`}`;
   const withoutRun = findingsOf(protocol).filter((each) => fails(each) && !each.failure);
+  const notChecked = verdict === 'ok' ? notCheckedRemark(protocol) : '';
   const parts = checkingParts.map((part) => {
     const result = protocol[part];
     if (result === undefined || protocol.omitted?.includes(part)) return undefined;
@@ -78,7 +80,7 @@ ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failu
 ${part === 'replay' && samplePart(protocol, `${diagram}-sample`)}`;
   });
   return markup`<section id="${name}" ${filtered(protocol)}><h2>${name} ${badge(verdict)} <small>${topic}</small></h2>${!protocol.omitted?.includes('check') ? '' : markup`<p>${noSpecificationRemark}</p>`}
-<p class="links">${Object.entries(about.links?.get(name) ?? {}).map(([text, href]) => markup`<a href="${href}">${text}</a>`)}</p>
+${notChecked && markup`<p>${sentence(notChecked)}</p>`}<p class="links">${Object.entries(about.links?.get(name) ?? {}).map(([text, href]) => markup`<a href="${href}">${text}</a>`)}</p>
 ${first === undefined ? next : failurePart(first.failure, `${diagram}-0`, next)}
 ${first && others.map((other, i) => markup`<details><summary>${furtherFailure(other, first)}</summary>${failurePart(other.failure, `${diagram}-${i + 1}`)}</details>`)}
 ${parts}</section>`;

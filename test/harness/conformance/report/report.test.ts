@@ -221,6 +221,12 @@ describe('the rendered output', () => {
     expect(folded.replace(/<small>.*<\/small>/, '').replace(/<[^>]+>/g, '')).toBe(long);
   });
 
+  it('names what an ok did not check', () => {
+    const accounts = [{ kind: 'survives', name: '', count: 0, required: false } as const];
+    const page = reportPage({ verdict: 'ok', protocols: [{ ...lamp, accounts }] }, about);
+    expect(page).toMatch(/not checked: survives/i);
+  });
+
   it('is self-contained', () => {
     const page = reportPage(result, about).replaceAll('http://www.w3.org/2000/svg', '');
     expect(page).not.toMatch(/https?:|<script src|<link|@import|url\((?!#)/);

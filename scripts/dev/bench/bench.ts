@@ -23,6 +23,7 @@ import { measurePorcupine, type PorcupineRow } from './porcupine.ts';
 import { measureQuickCheck } from './quick-mutants.ts';
 import { benchReading } from './reading.ts';
 import { measureSoaks } from './soak.ts';
+import { measureSteps } from './steps.ts';
 import { measureStores } from './store.ts';
 import { benchStudy } from './study.ts';
 import { median } from './timed.ts';
@@ -250,14 +251,19 @@ async function benchGrowth(selected: (name: string) => boolean): Promise<void> {
   print(`\n${table([{ title: 'one write' }, ...titles], rows)}`);
 }
 
+/** All protocols if none is named. */
+function namedProtocols(): readonly string[] {
+  const named = protocolNames().filter((name) => names.includes(name));
+  return named.length > 0 ? named : protocolNames();
+}
+
 /** `npm run bench -- histories raft saga` tests only the mutants of these protocols. */
 async function benchHistories(selected: (name: string) => boolean): Promise<void> {
   if (!selected('histories')) return;
-  const named = protocolNames().filter((name) => names.includes(name));
   const { bugs, events: eventsMax = 4000, runs, seed } = options;
   const seeds = Array.from({ length: runs }, (_, run) => seed + run);
   const hunts: Hunt[] = [];
-  for (const protocol of named.length > 0 ? named : protocolNames()) {
+  for (const protocol of namedProtocols()) {
     for await (const { bug, events } of huntBugs(protocol, { bugs, seeds, eventsMax })) {
       hunts.push(...events);
       print(`${protocol}  ${events.map((count) => count ?? '-').join(' ')}  ${bug}`);
@@ -308,13 +314,14 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
     if (selected('concurrent')) await benchConcurrent(options.runs);
   },
   soak: benchSoak,
+  steps: async (selected) => {
+    if (selected('steps')) await measureSteps(namedProtocols());
+  },
   study: async (selected) => {
     if (selected('study')) await benchStudy(options.runs);
   },
   quick: async (selected) => {
-    if (!selected('quick')) return;
-    const named = names.filter((name) => protocolNames().includes(name));
-    await measureQuickCheck(named.length > 0 ? named : protocolNames());
+    if (selected('quick')) await measureQuickCheck(namedProtocols());
   },
 };
 

@@ -105,9 +105,13 @@ function leavesTrace(world: World, event: Event): boolean {
 
 /** The node whose program the event calls. */
 export function nodeOfStep(event: Event): NodeId | undefined {
-  if (event.type === 'deliver') return event.message.dest;
-  return 'node' in event && 'crashAfter?' in eventTypes[event.type].fields ? event.node : undefined;
+  if (!stepTypes.has(event.type)) return undefined;
+  return event.type === 'deliver' ? event.message.dest : (event as { node: NodeId }).node;
 }
+
+const stepTypes: ReadonlySet<string> = new Set(
+  Object.entries(eventTypes).flatMap(([type, { fields }]) => ('crashAfter?' in fields ? type : [])),
+);
 
 function deliveries(world: World, copies: readonly Envelope[], reordering: boolean): Event[] {
   const events: Event[] = [];
@@ -135,7 +139,7 @@ function distinct(messages: readonly Envelope[]): readonly Envelope[] {
 
 /** Whether the node that would take this step is not paused. */
 export function isAwake(world: World, event: Event): boolean {
-  return !isPaused(world, nodeOfStep(event) ?? '');
+  return world.clock === undefined || !isPaused(world, nodeOfStep(event) ?? '');
 }
 
 /** On a clock: a timer that is due, or else the wait for the next one. */

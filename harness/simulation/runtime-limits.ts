@@ -41,6 +41,7 @@ export function checkValid({ options, protocol }: World, event: Event): void {
 }
 
 function check(node: NodeId, what: string, value: unknown, bytesMax: number): void {
+  if (encodedBytesAtMost(value) <= bytesMax) return;
   const problem = problemOf(value, bytesMax);
   if (problem !== undefined)
     throw new ProgramError(node, `the runtime cannot carry ${what}: ${problem}`);
@@ -54,4 +55,36 @@ function problemOf(value: unknown, bytesMax: number): string | undefined {
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }
+}
+
+/** The longest head of a CBOR item, which is also the longest number. */
+const headBytes = 9;
+const ordinaryDepthMax = 20;
+
+/**
+ * An upper bound on the encoding of ordinary JSON-like data, which the runtime always carries unchanged. Infinity for
+ * anything else, which must be encoded to know.
+ */
+export function encodedBytesAtMost(value: unknown, depth = 0): number {
+  // Three bytes hold any UTF-16 unit, and the second head is the tag of unpaired surrogates.
+  if (typeof value === 'string') return 2 * headBytes + 3 * value.length;
+  if (value === null || typeof value === 'number' || typeof value === 'boolean') return headBytes;
+  if (typeof value !== 'object' || depth === ordinaryDepthMax) return Infinity;
+  if (!Array.isArray(value)) return recordBytesAtMost(value as Record<string, unknown>, depth);
+  let bytes = headBytes;
+  for (let at = 0; at < value.length && bytes <= encodedBytesMax; at++)
+    bytes += encodedBytesAtMost(value[at], depth + 1);
+  return bytes <= encodedBytesMax ? bytes : Infinity;
+}
+
+function recordBytesAtMost(record: Readonly<Record<string, unknown>>, depth: number): number {
+  if (Object.getPrototypeOf(record) !== Object.prototype) return Infinity;
+  let bytes = headBytes;
+  for (const name in record) {
+    const field = record[name];
+    if (name === '__proto__' || bytes > encodedBytesMax) return Infinity;
+    if (field !== undefined)
+      bytes += encodedBytesAtMost(name) + encodedBytesAtMost(field, depth + 1);
+  }
+  return bytes;
 }

@@ -91,7 +91,12 @@ function predicate(expr: Expr, variables: readonly Variable[]): Program {
 }
 
 function holds(program: Program, before: State, after: State): boolean {
-  program.load(Int32Array.from(before.map(codeOf)), 0);
-  program.loadNext(Int32Array.from(after.map(codeOf)), 0);
+  const { current, next } = program;
+  for (let i = 0; i < before.length; i++) {
+    current[i] = codeOf(before[i] as Value);
+    next[i] = codeOf(after[i] as Value);
+  }
+  program.load(current, 0);
+  program.loadNext(next, 0);
   return runEntry(program);
 }

@@ -2,6 +2,8 @@
  * Loads the relatives of a loaded specification: another configuration of the same project, or the same one with other
  * constants. Modules are parsed once (semantics/load.ts); resolving and compiling are repeated for each variant.
  */
+
+import { shareCodeIn } from './compile/shared-code.ts';
 import type { GivenConstants } from './config/given-constants.ts';
 import { type LoadedSpec, loadSpec } from './engine.ts';
 import type { Spec } from './spec.ts';
@@ -40,6 +42,7 @@ export function withGivenConstants(spec: Spec, constants: GivenConstants, key: s
   if (Object.keys(constants).length === 0) return root;
   return cached(root, `constants ${key}`, () => {
     const variant = loadSpec({ ...root.files, constants });
+    shareCodeIn(variant.specification.vocabulary);
     const problem = falseAssumption(variant);
     if (problem !== undefined) throw new TypeError(`${problem} for ${key}`);
     roots.set(variant, root);

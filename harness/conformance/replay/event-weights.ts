@@ -10,6 +10,7 @@ import { openOperation } from '../../simulation/history.ts';
 import { linkOf } from '../../simulation/link.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Scope } from '../model/model.ts';
+import { offeredIn } from '../run/offered.ts';
 import type { Weights } from './plan.ts';
 
 export interface WeightedEvent {
@@ -115,7 +116,7 @@ function overtaking(deliveries: readonly Delivery[]): ReadonlySet<Delivery> {
 
 /** The workload without events for a node that is down or paused, and calls of a busy client. A program may refuse more. */
 export function workloadOf(scope: Scope, world: World): readonly Event[] {
-  return scope.workload(world).filter((event) => isOpenTo(world, event) && isAwake(world, event));
+  return offeredIn(scope, world).filter((event) => isOpenTo(world, event) && isAwake(world, event));
 }
 
 function isOpenTo(world: World, event: Event): boolean {

@@ -6,10 +6,10 @@ import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import { trial } from '../../simulation/apply.ts';
 import { nodeOfStep } from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
-import { keyOf } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
+import { sameData } from '../../simulation/same.ts';
 import type { Answer } from '../../simulation/step.ts';
-import type { NodeWorld, World } from '../../simulation/world.ts';
+import type { NodeWorld, World, WorldOptions } from '../../simulation/world.ts';
 import {
   changesOf,
   comparisonsOf,
@@ -36,7 +36,10 @@ interface Known {
   /** The true time, if the protocol reads the clock. */
   readonly now: number | undefined;
   numbers?: readonly NumberField[];
+  /** By message, timer or sync. */
   readonly previews: Map<unknown, Preview>;
+  /** Calls and inputs, which a workload makes anew for each world, by the hash of their content. */
+  readonly offers: Map<number, readonly [Event, Preview]>;
 }
 
 export class Lookahead {
@@ -50,9 +53,10 @@ export class Lookahead {
     let known = this.#known.get(name);
     const now = world.protocol.readsClock === true ? world.clock?.now : undefined;
     if (known?.node !== node || known.now !== now) {
-      known = { node, now, previews: new Map() };
+      known = { node, now, previews: new Map(), offers: new Map() };
       this.#known.set(name, known);
     }
+    if (event.type === 'call' || event.type === 'input') return previewOffer(world, event, known);
     const key = inputKey(event);
     let preview = known.previews.get(key);
     if (preview === undefined) {
@@ -67,7 +71,30 @@ function inputKey(event: Event): unknown {
   if (event.type === 'deliver') return event.message;
   if (event.type === 'timer') return `timer ${event.timer}`;
   if (event.type === 'sync') return `sync ${event.outcome} ${event.tag}`;
-  return `${event.type} ${keyOf(contentOf(event))}`;
+  return event.type;
+}
+
+function previewOffer(world: World, event: Event, known: Known): Preview {
+  const content = contentOf(event);
+  const hash = hashOf(content, 0);
+  const found = known.offers.get(hash);
+  if (found?.[0].type === event.type && sameData(contentOf(found[0]), content)) return found[1];
+  const preview = previewStep(world, event, known);
+  known.offers.set(hash, [event, preview]);
+  return preview;
+}
+
+/** A hash reads this many levels, and characters of a string. A collision only repeats a preview. */
+const [hashedDepth, hashedLength] = [5, 48];
+
+function hashOf(value: unknown, depth: number): number {
+  let hash = typeof value === 'number' ? value | 0 : Number(value === true);
+  if (typeof value === 'string')
+    for (let at = Math.min(value.length, hashedLength) - 1; at >= 0; at--)
+      hash = (Math.imul(hash, 31) + value.charCodeAt(at)) | 0;
+  else if (typeof value === 'object' && depth < hashedDepth)
+    for (const name in value) hash = mix(hash, hashOf(value[name as never], depth + 1));
+  return hash;
 }
 
 function bare(event: Event, outcome: Preview['outcome']): Preview {
@@ -78,8 +105,7 @@ function bare(event: Event, outcome: Preview['outcome']): Preview {
 function previewStep(world: World, event: Event, known: Known): Preview {
   let answer: Answer;
   try {
-    // Strict checks run when the step is taken. Here they would only cost time.
-    answer = trial({ ...world, options: { ...world.options, strict: false } }, event);
+    answer = trial(lenient(world), event);
   } catch (error) {
     // The handler will throw again if the step is taken, and that is reported.
     if (error instanceof ProgramError) return bare(event, 'acts');
@@ -99,4 +125,21 @@ function previewStep(world: World, event: Event, known: Known): Preview {
   for (const detail of details) features.push(mix(shape, detail));
   const isIdle = state === before && effects.length === 0;
   return { shape, features, effects, outcome: isIdle ? 'idle' : 'acts' };
+}
+
+const lenientOptions = new WeakMap<WorldOptions, WorldOptions>();
+
+/** Strict checks run when a step is taken. In a preview they would only cost time. */
+function lenient({
+  protocol,
+  options: strict,
+  nodes,
+  network,
+  time,
+  history,
+  clock,
+}: World): World {
+  if (!lenientOptions.has(strict)) lenientOptions.set(strict, { ...strict, strict: false });
+  const options = lenientOptions.get(strict) as WorldOptions;
+  return { protocol, options, nodes, network, time, history, clock };
 }

@@ -9,7 +9,7 @@ import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import { crashCount, isCrashTolerated } from '../../simulation/enabled.ts';
 import { actsOn, type Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
-import { keyOf } from '../../simulation/key.ts';
+import { sameData } from '../../simulation/same.ts';
 import { type Settled, type SettleOptions, settle } from '../../simulation/settle.ts';
 import type { World } from '../../simulation/world.ts';
 import { isInterrupted } from '../mapping/dictionary.ts';
@@ -24,6 +24,7 @@ import { checkAtRest } from './at-rest.ts';
 import { checkDuplicate, checkRetries } from './message-checks.ts';
 import { type StartMonitor, startMonitors } from './monitor.ts';
 import { checkCompaction, checkNodeStep, checkNodes } from './node-properties.ts';
+import { offeredIn } from './offered.ts';
 import { toHistory } from './operations.ts';
 import { settleWithNodesDown, settleWithRestart } from './settle-down.ts';
 import { orThrown, StepChecker } from './step-checker.ts';
@@ -299,9 +300,10 @@ export function mayHappen(scope: Scope, world: World, event: Event): boolean {
   if (crashes && !isCrashTolerated(world, scope, node)) return false;
   if (event.type !== 'call' && event.type !== 'input')
     return isWithinClockBounds(scope.clock, event);
+  const offered = offeredIn(scope, world);
+  if (offered.includes(event)) return true;
   const { crashAfter: _, ...uncut } = event;
-  const key = keyOf(uncut);
-  return scope.workload(world).some((offered) => offered === event || keyOf(offered) === key);
+  return offered.some((each) => sameData(each, uncut));
 }
 
 interface CheckOutcome {

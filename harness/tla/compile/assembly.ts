@@ -7,7 +7,7 @@ export class Assembly {
   readonly coverage: boolean;
   readonly functions: string[] = [];
   readonly table: unknown[] = [];
-  private readonly tableIndex = new Map<unknown, number>();
+  private readonly constants = new Map<unknown, string>();
   private names = 0;
   /** Instance variables that have their own primed value inside an ENABLED. Their registers follow the others. */
   private readonly owned: Replaced[] = [];
@@ -40,12 +40,13 @@ export class Assembly {
   }
 
   constant(value: unknown): string {
-    let index = this.tableIndex.get(value);
-    if (index === undefined) {
-      index = this.table.length;
-      this.table.push(value);
-      this.tableIndex.set(value, index);
-    }
-    return `k${index}`;
+    const name = this.constants.get(value) ?? this.ownConstant(value);
+    this.constants.set(value, name);
+    return name;
+  }
+
+  /** A new entry of the table, even if an equal value has one. */
+  ownConstant(value: unknown): string {
+    return `k${this.table.push(value) - 1}`;
   }
 }

@@ -30,6 +30,7 @@ import { compileLet } from './let.ts';
 import { bindArguments } from './parameters.ts';
 import { compilePredicate } from './predicate.ts';
 import { runtime } from './runtime.ts';
+import { functionOf, sharesCode } from './shared-code.ts';
 
 export interface Program {
   /** Codes of the current and of the next state. Generators fill `next` before they call the sink. */
@@ -112,6 +113,8 @@ class ProgramBuilder implements Builder {
 
   value(value: Value): string {
     if (typeof value === 'boolean') return String(value);
+    // The variants of a specification differ mostly in their numbers, which therefore stay out of shared code.
+    if (typeof value === 'number' && sharesCode()) return this.assembly.ownConstant(value);
     if (typeof value === 'number')
       return value < 0 || Object.is(value, -0) ? `(${value})` : String(value);
     return this.constant(value);
@@ -280,10 +283,7 @@ class ProgramBuilder implements Builder {
     const next = new Int32Array(count);
     const box = { sink: (_label: number): void => {} };
     // The body contains nothing of the specification: see `constant` and `value`.
-    const make = new Function(
-      `K, S, T, Q, incomplete, missing, unassigned, ${runtimeNames}`,
-      source,
-    );
+    const make = functionOf(`K, S, T, Q, incomplete, missing, unassigned, ${runtimeNames}`, source);
     const { incomplete, missing, unassigned } = this.emission;
     const { table } = this.assembly;
     const made = make(table, current, next, box, incomplete, missing, unassigned, ...runtimeValues);

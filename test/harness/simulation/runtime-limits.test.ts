@@ -1,5 +1,6 @@
 /** The simulator reports what would stop a real node, and nothing else. */
 
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replay, replayEvents } from '../../../harness/conformance/checks/replay.ts';
 import { bind } from '../../../harness/conformance/mapping/session.ts';
@@ -9,8 +10,11 @@ import { strict } from '../../../harness/conformance/run/stage.ts';
 import { locateConfig } from '../../../harness/files.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
+import { encodedBytesAtMost } from '../../../harness/simulation/runtime-limits.ts';
+import { sameData } from '../../../harness/simulation/same.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Effect, Program, Protocol } from '../../../impl/protocol.ts';
+import { fromBytes, toBytes } from '../../../impl/runtime/cbor.ts';
 import { model } from '../../../models/paxos/model.ts';
 import { loadSpecFile } from '../../../scripts/engine/engine.ts';
 import { rootModule, specFolder } from '../../../scripts/repository.ts';
@@ -105,3 +109,18 @@ test.each(['validateOperation', 'validateInput'])(
     expect(failure?.story).toContain(`${name} refuses what the model generates: not today`);
   },
 );
+
+test('data that is not encoded to be checked would pass the encoding, within its bound', () => {
+  const text = fc.oneof(
+    fc.string({ unit: 'binary' }),
+    fc.constantFrom('\ud800', '\ufeffa', '__proto__', 'constructor', '\uffff'.repeat(40)),
+  );
+  const values = [text, fc.double(), fc.maxSafeInteger(), fc.constantFrom(null, undefined, true)];
+  const anything = fc.anything({ key: text, values, withMap: true, withSparseArray: true });
+  const skipped = fc.sample(anything, 5000).filter((each) => encodedBytesAtMost(each) < Infinity);
+  expect(skipped.length).toBeGreaterThan(1000);
+  for (const value of skipped) {
+    expect(toBytes(value).length).toBeLessThanOrEqual(encodedBytesAtMost(value));
+    expect(sameData(fromBytes(toBytes(value)), value)).toBe(true);
+  }
+});

@@ -18,11 +18,12 @@ import {
   sign,
   timingSafeEqual,
   verify,
-  X509Certificate,
+  type X509Certificate,
 } from 'node:crypto';
 import type { Bytes } from '../protocol.ts';
-import type { Certified, CipherSuite } from '../tls/cipher-suite.ts';
+import type { CipherSuite } from '../tls/cipher-suite.ts';
 import type { Content, Group, Handshake } from '../tls/message.ts';
+import { inspect } from './tls-chain.ts';
 
 export interface Encoding {
   /** The wire bytes of a message. A received message keeps the bytes in which it arrived. */
@@ -223,11 +224,16 @@ function schemeOf({ asymmetricKeyType, asymmetricKeyDetails }: KeyObject): Schem
 const covered = (hash: Bytes) =>
   fromBytes(`${' '.repeat(64)}TLS 1.3, server CertificateVerify\0${hash}`);
 
+/** Throws RangeError for a key that no scheme here uses. */
+export function signingScheme(key: KeyObject): Scheme {
+  const scheme = schemeOf(key);
+  if (scheme === undefined) throw new RangeError("a server's key must be Ed25519, P-256 or RSA");
+  return scheme;
+}
+
 function signed(der: Buffer, hash: Bytes): Bytes {
   const key = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
-  const scheme = schemeOf(key);
-  if (scheme === undefined)
-    throw new RangeError(`a server cannot sign with ${key.asymmetricKeyType}`);
+  const scheme = signingScheme(key);
   return scheme.code + toBytes(sign(scheme.hash, covered(hash), { key, ...scheme.options }));
 }
 
@@ -238,52 +244,3 @@ function isSigned(publicKey: Bytes, hash: Bytes, signature: Bytes): boolean {
   const given = fromBytes(signature.slice(scheme.code.length));
   return verify(scheme.hash, covered(hash), { key, ...scheme.options }, given);
 }
-
-/** Each certificate is issued by the next one, and the last one by an authority (RFC 5280, section 6). */
-function inspect(
-  chain: readonly Bytes[],
-  name: string,
-  authorities: readonly X509Certificate[],
-): Certified | undefined {
-  const [own, ...others] = readAll(chain) ?? [];
-  if (own === undefined) return undefined;
-  const path = [own];
-  for (const issuer of [...others, undefined]) {
-    const last = path.at(-1) as X509Certificate;
-    const authority = authorities.find((one) => isIssuedBy(last, one));
-    if (authority !== undefined) return certified([...path, authority], name);
-    if (issuer === undefined || !isIssuedBy(last, issuer)) return undefined;
-    path.push(issuer);
-  }
-  return undefined;
-}
-
-function readAll(chain: readonly Bytes[]): readonly X509Certificate[] | undefined {
-  try {
-    return chain.map((one) => new X509Certificate(fromBytes(one)));
-  } catch {
-    return undefined; // The bytes are not a certificate.
-  }
-}
-
-function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
-  return issuer.ca && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
-}
-
-/** Days with their fraction: a certificate ends at its second, and not at midnight. */
-const dayOf = (date: string) => Date.parse(date) / 86_400_000;
-
-/** A chain is valid only while all of its certificates are. */
-function certified(path: readonly X509Certificate[], name: string): Certified | undefined {
-  const [own] = path;
-  return (
-    own && {
-      key: keyBytes(own.publicKey),
-      isForName: own.checkHost(name, { subject: 'never' }) !== undefined,
-      from: Math.max(...path.map(({ validFrom }) => dayOf(validFrom))),
-      until: Math.min(...path.map(({ validTo }) => dayOf(validTo))),
-    }
-  );
-}
-
-const keyBytes = (key: KeyObject): Bytes => toBytes(key.export({ format: 'der', type: 'spki' }));

@@ -10,7 +10,7 @@ import type { Credential } from '../tls/connection.ts';
 import { type Encoding, type Transport, WireConnection } from '../tls/wire/connection.ts';
 import { hostWith } from '../tls/wire/host.ts';
 import { recordBytesMax } from '../tls/wire/records.ts';
-import { tlsCrypto } from './tls-crypto.ts';
+import { signingScheme, tlsCrypto } from './tls-crypto.ts';
 
 /** All in PEM, as for node:tls. */
 export interface TlsOptions {
@@ -36,7 +36,7 @@ const secret = (size: number) => toBytes(randomBytes(size));
 /** Certificates count whole seconds, and include their last one. */
 const today = () => Math.floor(Date.now() / 1_000) / 86_400;
 
-/** Connections of one node share their tickets. Throws RangeError for certificates that do not fit into a record. */
+/** Connections of one node share their tickets. Throws RangeError for an unsupported key, or certificates that do not fit into a record. */
 export function tlsNode({ cert, key, ca = [] }: TlsOptions): TlsNode {
   const suiteOf = suiteWith({ authorities: ca.map((one) => new X509Certificate(one)) });
   const credentials = cert === undefined || key === undefined ? [] : [credentialOf(cert, key)];
@@ -83,7 +83,9 @@ export function credentialOf(cert: string, key: string): Credential {
   // The rest of the server's reply needs some of the space.
   if (chain.join('').length > recordBytesMax - 2 ** 11)
     throw new RangeError('the certificates do not fit into a record');
-  const der = createPrivateKey(key).export({ format: 'der', type: 'pkcs8' });
+  const privateKey = createPrivateKey(key);
+  signingScheme(privateKey);
+  const der = privateKey.export({ format: 'der', type: 'pkcs8' });
   return { name: '', chain, key: toBytes(der), from: 0 };
 }
 

@@ -27,6 +27,8 @@ export interface TransferInputs {
 function beginTransfer(server: Server, { target }: Transfer): ServerStep | undefined {
   if (server.role !== 'Leader') return undefined;
   if (target === server.self || !server.configuration.voters.includes(target)) return undefined;
+  // The timer is also that of CheckQuorum, so an operator's retries must not postpone it.
+  if (target === server.transferee) return { state: server, effects: [] };
   return {
     state: { ...server, transferee: target },
     effects: [{ kind: 'setTimer', timer: 'quorum', ticks: electionTicks }],

@@ -13,7 +13,7 @@ import { type RaftOptions, raft } from '../../../impl/raft/raft.ts';
 import { dataOfEntry } from '../../../impl/raft/storage/codec.ts';
 import { bytesPerWeight, entryWeight, pairWeight } from '../../../impl/raft/storage/weight.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
-import { append, elect, put, servers } from '../../../models/raft/moves.ts';
+import { append, elect, put, servers, transfer } from '../../../models/raft/moves.ts';
 import { expectRefusedOptions } from '../refused-options.ts';
 
 const clients = [...'abcdefghijklmnop'];
@@ -31,6 +31,10 @@ test('options out of range are refused', () => {
     [
       [{ pieceBytes: 0 }, 'pieceBytes'],
       [{ pieceBytes: 2 ** 20 + 1 }, 'pieceBytes'],
+      [{ batchMax: 0 }, 'batchMax'],
+      [{ keptEntries: -1 }, 'keptEntries'],
+      [{ heartbeatTicks: 20 }, 'heartbeatTicks'],
+      [{ clients: ['s1'] }, 'one name'],
       [{ servers: [] }, 'no servers'],
       [{ voters: [] }, 'voters'],
       [{ voters: ['s1', 's1'] }, 'voters'],
@@ -39,6 +43,12 @@ test('options out of range are refused', () => {
     ],
     [{ pieceBytes: 1 }, { pieceBytes: 2 ** 20 }, { voters: ['s1'] }, { servers: ['s1'] }],
   );
+});
+
+test('a repeated transfer does not postpone its deadline', () => {
+  const { steps } = run({}, all, transfer('s1', 's3'), transfer('s1', 's3'));
+  const sets = steps.map(({ effects }) => effects.some(({ kind }) => kind === 'setTimer'));
+  expect(sets.slice(-2)).toEqual([true, false]);
 });
 
 test('the limit of an append counts the entries that are not applied yet', () => {

@@ -97,7 +97,8 @@ function keep(state: Replica, record: EntryRecord): ReplicaStep {
 export function changed(state: Replica): ReplicaStep {
   const { setting, self } = state;
   if (!setting.compares) return { state, effects: [] };
-  const behind = setting.replicas.filter((replica) => replica !== self);
+  // Those that wait keep their turn. Otherwise steady writes would send every comparison to the first, even if it is down.
+  const behind = [...new Set([...state.behind, ...setting.replicas])].filter((one) => one !== self);
   // A timer that each write sets again would never fire.
   const effects = state.behind.length === 0 ? [compareTimer] : [];
   return { state: { ...state, behind }, effects };

@@ -1,6 +1,7 @@
 /** Invalid options, arbitrary keys, and late copies of deleted values. */
 
 import { expect, test } from 'vitest';
+import { loseAll, timer, work } from '../../../harness/model-api.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { NodeWorld } from '../../../harness/simulation/world.ts';
@@ -9,6 +10,7 @@ import type { Replica } from '../../../impl/dynamo-store/replica.ts';
 import { entriesIn } from '../../../models/dynamo-store/layout.ts';
 import { mapping } from '../../../models/dynamo-store/mapping.ts';
 import { get, put } from '../../../models/dynamo-store/workload.ts';
+import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { PlainStage } from '../../stage.ts';
 import { expectRefusedOptions } from '../refused-options.ts';
 
@@ -85,4 +87,18 @@ test('a copy of a deleted value arrives after tombstone collection, and is ignor
   stage.world = { ...stage.world, network: copy };
   stage.take({ type: 'deliver', message });
   expect(stage.world.nodes.get('n3')).toEqual(before);
+});
+
+test('anti-entropy reaches each peer while writes go on', () => {
+  const round = (value: string) => [
+    put('alice', value),
+    work('alice', 'n1', 'n2', 'n3'),
+    timer('n3', 'compare'),
+    loseAll,
+  ];
+  const { steps } = playedOrThrow(createWorld(dynamoStore(nodes)), ['a', 'b'].flatMap(round));
+  const asked = steps
+    .flatMap(({ event, effects }) => (event.type === 'timer' ? effects : []))
+    .flatMap((effect) => (effect.kind === 'send' ? effect.message.dest : []));
+  expect(asked.toSorted()).toEqual(['n1', 'n2']);
 });

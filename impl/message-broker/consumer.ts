@@ -37,6 +37,7 @@ function poll(state: Consumer, ...first: readonly BrokerEffect[]): Step<Consumer
 
 /** A consumer that has polled twice can get two messages. It leaves the second one to its visibility timeout. */
 function begin(state: Consumer, work: Delivery): ConsumerStep {
+  if (work.queue !== state.queue) return undefined;
   if (state.work !== undefined || work.receipt <= state.last) return undefined;
   return {
     state: { ...state, work, last: work.receipt },
@@ -87,7 +88,8 @@ export type ConsumerProgram = Program<
 export function consumerProgram(setting: Setting, queue: string): ConsumerProgram {
   return {
     start(self, records) {
-      const last = records.at(-1)?.receipt ?? 0;
+      // Each queue numbers its own receipts, and a consumer may be restarted for another one.
+      const last = records.findLast((record) => record.queue === queue)?.receipt ?? 0;
       return poll({ setting, self, queue, last, work: undefined });
     },
     receive: (state, message) =>

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { arrive, createWorld } from '../../../harness/model-api.ts';
 import { brokerProgram } from '../../../impl/message-broker/broker.ts';
 import type { Broker } from '../../../impl/message-broker/broker-state.ts';
+import { consumerProgram } from '../../../impl/message-broker/consumer.ts';
 import type { BrokerRecord } from '../../../impl/message-broker/message.ts';
 import { defaultTopicOptions } from '../../../impl/message-broker/message.ts';
 import { messageBroker, type Parties } from '../../../impl/message-broker/message-broker.ts';
@@ -51,4 +52,14 @@ test('options have their documented defaults, and invalid ones are refused', () 
     ],
     [{ partitions: 1, backlogMax: 1, fetchMax: 1 }],
   );
+});
+
+test('a consumer that is restarted for another queue takes the deliveries of that queue', () => {
+  const program = consumerProgram({ ...defaultTopicOptions, ...smallest }, 'new');
+  const done = { type: 'processed', queue: 'old', receipt: 9 };
+  const { state } = program.start('dave', [done as never], new Map());
+  const takes = (queue: string, receipt: number) =>
+    program.receive(state, { type: 'Deliver', delivery: { queue, receipt } } as never) !==
+    undefined;
+  expect([takes('new', 1), takes('old', 10)]).toEqual([true, false]);
 });

@@ -208,7 +208,8 @@ const fresh = { misses: 0, errors: 0, ejected: false, ejections: 0, load: 0, col
 
 export type BalancerProgram = Program<Balancer, Message, ChangeHeard, never, never, BalancerEffect>;
 
-export function balancerProgram(setting: Setting): BalancerProgram {
+export function balancerProgram(given: Setting): BalancerProgram {
+  const setting = given.checkTicks === undefined ? { ...given, coldMax: 0 } : given;
   return {
     start(self, records) {
       const changes = new Map(records.map(({ backend, change }) => [backend, change]));

@@ -13,9 +13,10 @@ import { loadBalancerShapes } from './shapes.ts';
 
 export type LoadBalancerProgram = ClientProgram | BalancerProgram | BackendProgram;
 
-/** Throws RangeError for a weight or a duration that is not a positive integer. */
+/** Throws RangeError for a weight, a duration or a number of choices that is not a positive integer. */
 export function loadBalancer(setting: Setting): Protocol<LoadBalancerProgram> {
-  checkPositive(ticksOf(setting));
+  const { choices, checkTicks = 1, tellTicks = 1 } = setting;
+  checkPositive({ ...ticksOf(setting), choices, checkTicks, tellTicks });
   for (const weight of setting.weights?.values() ?? []) checkPositive({ weight });
   const programs = new Map<NodeId, LoadBalancerProgram>([
     ...setting.clients.map((client) => [client, clientProgram(setting)] as const),

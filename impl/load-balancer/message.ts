@@ -86,7 +86,7 @@ export interface Limits {
   readonly errorsMax: number;
   /** The most backends that one balancer ejects at the same time. */
   readonly ejectedMax: number;
-  /** Slow start: the health checks that a returning backend must pass to get its full share. */
+  /** Slow start: the health checks that a returning backend must pass to get its full share. It needs `checkTicks`. */
   readonly coldMax: number;
   /** A request goes to the least loaded of this many random backends; usually two. */
   readonly choices: number;

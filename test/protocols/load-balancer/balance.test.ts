@@ -101,6 +101,12 @@ test('a backend that comes back gets its share step by step', () => {
   ]);
 });
 
+test('without health checks, a backend that comes back gets its share at once', () => {
+  const away: Happens = { 100: { type: 'leave' }, 300: { type: 'return' } };
+  const { reached } = measure(4, { checkTicks: undefined }, away);
+  expect(reached(599) - reached(299)).toBeGreaterThan(40);
+});
+
 test('samples are uniform over pairs, as Herd.tla assumes', () => {
   const four = backends.slice(0, 4);
   const views = new Map(four.map((backend, load) => [backend, { load, cold: 0 } as View]));
@@ -112,6 +118,8 @@ test('samples are uniform over pairs, as Herd.tla assumes', () => {
 
 test.each([
   [{ ticks: { attempt: 0 } }, 'attempt'],
+  [{ choices: 0 }, 'choices'],
+  [{ checkTicks: 0 }, 'checkTicks'],
   [{ weights: new Map([['b1', 0]]) }, 'weight'],
 ])('the limits %o are refused', (limits, cause) => {
   expect(() => measure(1, limits)).toThrow(cause);

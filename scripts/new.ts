@@ -1,5 +1,5 @@
 /**
- * `lockstep new`: writes a small working protocol to start from, or with `--copy` a bundled one. In a checkout the new
+ * `lockstep new`: writes a small working protocol to start from, a lab, or with `--copy` a bundled one. In a checkout the new
  * protocol is laid out like the others; elsewhere it is one folder. An existing file is never overwritten.
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -10,6 +10,7 @@ import { exitCodes } from './command/exit-codes.ts';
 import { command, print, printJson } from './command/output.ts';
 import { codeText } from './new/code-text.ts';
 import { filesToCopy } from './new/copy-protocol.ts';
+import { filesOfLab, labCommands, labFolder, labNames } from './new/lab-files.ts';
 import { codeModelText, modelText } from './new/model-text.ts';
 import { configText, specText } from './new/spec-text.ts';
 import { stepTest, verifyTest } from './new/test-text.ts';
@@ -27,17 +28,25 @@ interface NewOptions {
 export function create(name: string, { json, copy, spec = true }: NewOptions): number {
   if (copy === true && !spec)
     throw new CommandError(exitCodes.usage, '--copy and --no-spec cannot be combined');
+  const lab = copy !== true && spec && labNames.includes(name) ? labFolder(name) : undefined;
   const isOurs = !relative(root, process.cwd()).startsWith('..');
-  const top = isOurs && spec ? root : process.cwd();
+  const top = isOurs && spec && !lab ? root : process.cwd();
   const template = spec ? (isOurs ? filesHere : filesInOneFolder) : filesWithoutSpecification;
-  const files = copy === true ? filesToCopy(name, top) : template(name, moduleOf(name));
+  const files =
+    copy === true ? filesToCopy(name, top) : lab ? filesOfLab(lab) : template(name, moduleOf(name));
   write(top, files);
   const paths = Object.keys(files).map((file) => shortPath(join(top, file)));
   if (json === true) printJson({ verdict: 'ok', exitCode: exitCodes.ok, files: paths });
   else {
     for (const path of paths) print(path);
     print(
-      command('npx', 'lockstep', ...(spec ? ['verify', name] : ['fuzz', name, '--seconds', '10'])),
+      lab
+        ? (labCommands(lab)[0] ?? '')
+        : command(
+            'npx',
+            'lockstep',
+            ...(spec ? ['verify', name] : ['fuzz', name, '--seconds', '10']),
+          ),
     );
   }
   return exitCodes.ok;

@@ -18,8 +18,9 @@ import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, count, print, printJson } from './command/output.ts';
 import { type ProgressLine, progressUnless } from './command/progress.ts';
-import { allModels, type LocatedModel, locateSpecified } from './models/located-model.ts';
+import { allModels, type LocatedModel, locateModel, modelFile } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
+import { labFolder, labNames } from './new/lab-files.ts';
 import { guarantees } from './readme/guarantees.ts';
 import { inBookOrder } from './readme/tables.ts';
 import { readText, root, shortPath, writeText } from './repository.ts';
@@ -39,7 +40,9 @@ export async function site(names: readonly string[], options: SiteOptions): Prom
     throw new CommandError(exitCodes.noInput, message, 'lockstep new <name> writes an example.');
   }
   const folder = resolve(options.out ?? join('out', 'study'));
-  const pages = writeAllPages(await Promise.all(wanted.map(locateStudied)), folder);
+  const isLab = (name: string): boolean => labNames.includes(name) && modelFile(name) === undefined;
+  const models = await Promise.all(wanted.filter((name) => !isLab(name)).map(locateModel));
+  const pages = await writeAllPages(models, folder, wanted.some(isLab));
   const index = join(folder, 'index.html');
   // The pages are readable now, and wait for their scripts.
   if (options.open === true) open(pathToFileURL(index).href);
@@ -68,14 +71,10 @@ export async function site(names: readonly string[], options: SiteOptions): Prom
 export type ShownRun = Pick<Failure, 'events' | 'setting' | 'down'> &
   Partial<Pick<Failure, 'kind'>>;
 
-function locateStudied(name: string): Promise<LocatedModel> {
-  return locateSpecified(name, 'the study site');
-}
-
 /** Opens the protocol's page at the end of this run, or at its scenarios if there is no run. */
 export async function openRun(name: string, run?: ShownRun): Promise<void> {
   const folder = resolve('out', 'study');
-  const pages = writeAllPages([await locateStudied(name)], folder);
+  const pages = await writeAllPages([await locateModel(name)], folder);
   const page = pathToFileURL(join(folder, `${pages[0]?.name}.html`)).href;
   open(`${page}${run === undefined ? '' : endOf(run)}`);
   await writeScripts(pages, folder, progressUnless(false, 'study'));
@@ -94,8 +93,8 @@ function endOf({ events, kind, setting, down }: ShownRun): string {
  * Mutants are omitted, because they take longer than everything else.
  */
 export async function writeRun(name: string, run: ShownRun, folder: string): Promise<string> {
-  const model = { ...(await locateStudied(name)), mutants: [] };
-  const pages = writeAllPages([model], folder);
+  const model = { ...(await locateModel(name)), mutants: [] };
+  const pages = await writeAllPages([model], folder);
   await writeScripts(pages, folder, progressUnless(true, 'study'));
   return `${pages[0]?.name}.html${endOf(run)}`;
 }
@@ -103,7 +102,11 @@ export async function writeRun(name: string, run: ShownRun, folder: string): Pro
 type Page = WrittenPage<LocatedModel>;
 
 /** Also removes the data scripts that are out of date, so that no page loads them. */
-function writeAllPages(models: readonly LocatedModel[], folder: string): readonly Page[] {
+async function writeAllPages(
+  models: readonly LocatedModel[],
+  folder: string,
+  namesLab = false,
+): Promise<readonly Page[]> {
   const shared = sharedFiles();
   for (const [file, text] of shared) writeInto(folder, file, text);
   // The page's script has the engine and the simulator. A checkout has the rest as sources.
@@ -112,7 +115,8 @@ function writeAllPages(models: readonly LocatedModel[], folder: string): readonl
     .update(JSON.stringify([shared.get('study.js'), builders]))
     .digest('hex');
   const bundled = models.filter(({ word }) => guarantees.has(word));
-  const pages = writePages(models, {
+  const pages = await writePages(models, {
+    labs: namesLab || bundled.length > 0 ? labNames.map(labFolder) : [],
     version,
     compared: bundled.length === guarantees.size ? inBookOrder(bundled) : [],
     guaranteeOf: ({ word }) => guarantees.get(word),

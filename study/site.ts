@@ -6,6 +6,8 @@
 import { createHash } from 'node:crypto';
 import type { Model } from '../harness/conformance/model/model.ts';
 import type { ProjectPaths } from '../harness/project-paths.ts';
+import type { LabFolder } from '../scripts/new/lab-files.ts';
+import { collectLab } from './collect/lab-data.ts';
 import { collectBugs } from './collect/planted-bugs.ts';
 import { collectProtocol } from './collect/protocol-data.ts';
 import { readmeParts } from './collect/readme-parts.ts';
@@ -15,6 +17,7 @@ import { type Entry, inBookOrder } from './page/book.ts';
 import { frontPage } from './page/front-page.ts';
 import { guidePages, ideaPage } from './page/guides.ts';
 import { ideas } from './page/ideas.ts';
+import { labOf, labPage } from './page/lab-page.ts';
 import { type Rendered, renderReadme } from './page/markdown.ts';
 import { protocolPage } from './page/protocol-page.ts';
 import { searchDocuments } from './page/search-index.ts';
@@ -40,6 +43,7 @@ export interface SiteOptions<M extends StudyModel> {
   readonly compared: readonly M[];
   /** The model's guarantee in one line, if it has one. */
   readonly guaranteeOf: (model: M) => string | undefined;
+  readonly labs: readonly LabFolder[];
   readonly write: (file: string, text: string) => void;
   /** The model's argument in a command line. */
   readonly wordOf: (model: M) => string;
@@ -52,21 +56,16 @@ export interface WrittenPage<M> {
   readonly scripts: readonly ScriptJob[];
 }
 
+const reservedNames = ['index', 'study', 'search', 'search-index', 'editor', 'tla', 'guarantees'];
+
 /** Writes all pages, and returns those of the protocols, in the order of the models. */
-export function writePages<M extends StudyModel>(
+export async function writePages<M extends StudyModel>(
   models: readonly M[],
-  { version, compared, guaranteeOf, write, wordOf }: SiteOptions<M>,
-): readonly WrittenPage<M>[] {
-  const taken = new Set([
-    'index',
-    'study',
-    'search',
-    'search-index',
-    'editor',
-    'tla',
-    'guarantees',
-    ...ideas.map(({ name }) => name),
-  ]);
+  options: SiteOptions<M>,
+): Promise<readonly WrittenPage<M>[]> {
+  const { version, compared, guaranteeOf, write, wordOf } = options;
+  const labs = options.labs.map(labOf);
+  const taken = new Set([...reservedNames, ...[...ideas, ...labs].map(({ name }) => name)]);
   const protocols = models.map((model, index) => {
     // Model names are untrusted, and two models may share one.
     const slug = slugOf(model.name);
@@ -87,9 +86,11 @@ export function writePages<M extends StudyModel>(
     const { name } = entry;
     const { lesson, reference } = renderReadme(sources.readme, { ...sources, pages, model });
     lessons.set(name, lesson);
+    const own = labs.find(({ protocol }) => protocol === name);
+    const lab = own ? `${own.name}.html` : labs[0] && 'index.html#labs';
     write(
       `${name}.html`,
-      protocolPage({ entry, entries, model, lesson, reference, word: wordOf(model) }),
+      protocolPage({ entry, entries, model, lesson, reference, lab, word: wordOf(model) }),
     );
     const sections = [...lesson.sections, ...reference.sections.slice(1)];
     documents.push(...searchDocuments(entry, sections, sources.texts));
@@ -103,13 +104,16 @@ export function writePages<M extends StudyModel>(
     written.push({ model, name, scripts });
   }
   const guides = guidePages(pages, compared);
-  for (const guide of [...guides, ...ideas.map((idea) => ideaPage(idea, lessons))]) {
+  const labPages = labs.map((lab) => labPage(lab, labs, pages));
+  for (const lab of labs)
+    write(`${lab.name}.js`, dataScript('data', version, await collectLab(lab)));
+  for (const guide of [...guides, ...labPages, ...ideas.map((idea) => ideaPage(idea, lessons))]) {
     write(`${guide.name}.html`, guide.page);
     documents.push(...guide.documents);
   }
   write('tla.js', dataScript('data', version, lockData));
   write('search-index.js', dataScript('search', version, documents));
-  write('index.html', frontPage(entries, guides, lessons));
+  write('index.html', frontPage(entries, { guides, labs }, lessons));
   return written;
 }
 

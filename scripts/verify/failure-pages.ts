@@ -21,9 +21,7 @@ export async function writeFailurePages(
   folder = outFolder('latest'),
 ): Promise<ReadonlyMap<string, string>> {
   const stages = new Map<string, string>();
-  const failed = protocols.filter(
-    ({ replay }) => replay.specification !== false && (replay.failure?.events ?? []).length > 0,
-  );
+  const failed = protocols.filter(({ replay }) => (replay.failure?.events ?? []).length > 0);
   if (failed.length === 0) return stages;
   const { writeRun } = await import('../site.ts');
   for (const [index, { name, replay }] of failed.slice(0, pagesMax).entries()) {

@@ -11,20 +11,19 @@ const fields = [
   'story',
   'bug',
   'path',
-  // With `bug`: `fixed` plays its run in the correct code, and `break` is the exercise.
+  // With `bug`: `fixed` plays its run in the correct code.
   'task',
   // The run's setting and the nodes that stay down, as JSON.
   'variation',
   // `settled`: after the events, faults stop and the system settles. Some failures appear only then.
   'end',
-  // The kind of an exercise.
-  'exercise',
+  // A lab's stage, counted from 1.
+  'stage',
   // A configuration to model-check.
   'check',
-  // Code: a file at a line, a bug to repair, and the reader's edits, packed.
+  // Code: a file at a line, and the reader's edits, packed.
   'file',
   'line',
-  'repair',
   'edit',
   // Counted from 1. Default: the first step, or the step at which a failure is detected.
   'step',
@@ -46,10 +45,9 @@ export function writeAddress(address: Address): string {
 
 export function viewOf(address: Address): string {
   const has = (...names: readonly (keyof Address)[]) => names.some((name) => name in address);
-  if (has('story', 'bug', 'path', 'check')) return 'explore';
-  if (has('file', 'repair', 'edit')) return 'code';
-  if (has('exercise')) return 'exercises';
-  return /^(explore|bugs|exercises|code|reference)$/.test(address.view ?? '')
+  if (has('story', 'bug', 'path', 'check') || address.view === 'bugs') return 'explore';
+  if (has('file', 'edit')) return 'code';
+  return /^(explore|code|reference)$/.test(address.view ?? '')
     ? (address.view as string)
     : 'lesson';
 }
@@ -82,6 +80,6 @@ export async function unpackEvents(path: string): Promise<readonly Event[] | und
   }
 }
 
-function isEvent(value: unknown): value is Event {
+export function isEvent(value: unknown): value is Event {
   return typeof value === 'object' && value !== null && 'type' in value;
 }

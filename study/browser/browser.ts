@@ -4,8 +4,8 @@
  */
 import { readAddress, viewOf } from './address.ts';
 import { all, isTyping, onClick, one } from './dom.ts';
-import { showBugs, showExercise } from './exercises.ts';
 import { Explore } from './explore.ts';
+import { Lab } from './lab.ts';
 import { startLesson } from './lesson.ts';
 import { protocolData, protocolPlayer } from './protocol.ts';
 import { loadScript, once } from './scripts.ts';
@@ -14,10 +14,8 @@ import { serveRequests } from './worker.ts';
 
 const explore = once(async () => new Explore(await protocolPlayer()));
 
-const workbench = once(async () => {
-  const [data] = await Promise.all([protocolData(), loadScript('editor.js')]);
-  return new Workbench(data);
-});
+const editableData = async () => (await Promise.all([protocolData(), loadScript('editor.js')]))[0];
+const workbench = once(async () => new Workbench(await editableData()));
 
 /** How far the reader had scrolled in the lesson. */
 let lessonScroll = 0;
@@ -30,19 +28,14 @@ async function follow(): Promise<void> {
   const isOther = one(`#view-${view}`).hidden;
   if (isOther && !one('#view-lesson').hidden) lessonScroll = scrollY;
   for (const each of all('main > *')) each.hidden = each.id !== `view-${view}`;
-  // A planted bug is played in the Explore view, but the reader has come from a list.
-  const list = address.task === 'break' ? 'exercises' : 'bugs';
-  const current = address.bug === undefined ? view : list;
   for (const tab of all<HTMLAnchorElement>('.tabs a'))
-    tab.ariaCurrent = tab.hash === `#view=${current}` ? 'page' : null;
+    tab.ariaCurrent = tab.hash === `#view=${view}` ? 'page' : null;
   if (isOther) scrollTo(0, view === 'lesson' ? lessonScroll : 0);
   section?.scrollIntoView();
   const controller =
     view === 'explore' ? await explore() : view === 'code' ? await workbench() : undefined;
   if (location.hash !== hash) return;
   if (controller !== undefined) return controller.follow(address);
-  if (view === 'bugs') await showBugs();
-  if (view === 'exercises') await showExercise(address.exercise);
   document.body.dataset.shows = hash;
 }
 
@@ -58,5 +51,6 @@ function start(): void {
 }
 
 if (typeof document === 'undefined') serveRequests();
+else if (document.getElementById('lab')) void editableData().then((data) => new Lab(data).follow());
 else if (document.getElementById('view-lesson') === null) startLesson();
 else start();

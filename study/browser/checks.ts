@@ -2,9 +2,10 @@
 import { markup } from '../../harness/conformance/report/markup.ts';
 import { stepperView } from '../page/stepper-view.ts';
 import type { CheckPlan, CheckResult } from '../player/check-edits.ts';
+import type { LabPlan } from '../player/check-lab.ts';
 import type { ProtocolData } from '../player/data.ts';
 import { playbackOf } from '../player/playback.ts';
-import { fill, one } from './dom.ts';
+import { fill, mayMove, one } from './dom.ts';
 import { Stepper } from './stepper.ts';
 import { startWorker } from './worker.ts';
 
@@ -17,12 +18,20 @@ export function clearChecks(place: HTMLElement): void {
   delete place.dataset.verdict;
 }
 
-/** Resolves to true if all checks pass. */
+/** Shows why no check could start. */
+export function showError(place: HTMLElement, { message }: Error): undefined {
+  clearChecks(place);
+  place.dataset.verdict = 'error';
+  const result = resultView({ subject: '', verdict: 'error', words: message });
+  fill(place, markup`<div class="results"><ul>${result}</ul></div>`);
+}
+
+/** Resolves to the result that is not `ok`, if there is one. A lab's failure plays at once. */
 export function showChecks(
   place: HTMLElement,
   data: ProtocolData,
-  plan: CheckPlan,
-): Promise<boolean> {
+  plan: CheckPlan | LabPlan,
+): Promise<CheckResult | undefined> {
   clearChecks(place);
   fill(
     place,
@@ -38,8 +47,13 @@ export function showChecks(
     const below = place.lastElementChild as HTMLElement;
     const playback = playbackOf(result.recording);
     fill(below, stepperView());
-    one<HTMLDetailsElement>('.depth details', below).open = true;
-    new Stepper(one('.stepper', below)).show(playback, playback.length - 1);
+    one<HTMLDetailsElement>('.depth .sources', below).open = true;
+    const stepper = new Stepper(one('.stepper', below));
+    stepper.show(playback, playback.length - 1);
+    if (!('stage' in plan) || !mayMove() || playback.length === 1) return;
+    // With the height of the last frame, the page stays in place while the run plays.
+    one('.scene', below).style.minHeight = `${one('.scene', below).offsetHeight}px`;
+    stepper.playFromStart();
   };
   report({ subject: '', verdict: 'running', words: '' });
   const worker = startWorker(data);
@@ -52,7 +66,7 @@ export function showChecks(
       if (verdict !== undefined) report({ subject, verdict, words });
       const failed = [...results.values()].findLast((each) => each.verdict !== 'ok');
       place.dataset.verdict = failed?.verdict ?? 'ok';
-      resolve(failed === undefined);
+      resolve(failed);
     };
     button.onclick = () => end('unknown', 'Stopped.');
     running.set(place, () => end('unknown', 'Stopped.'));
@@ -63,7 +77,7 @@ export function showChecks(
   });
 }
 
-function resultView({ subject, verdict, words }: CheckResult) {
+function resultView({ subject, verdict, words, detail }: CheckResult) {
   const text = verdict === 'error' ? markup`<pre>${words}</pre>` : words || 'Running …';
-  return markup`<li class="${verdict}"><b>${subject}</b> ${text}</li>`;
+  return markup`<li class="${verdict}"><b>${subject}</b> ${text}${detail && markup`<pre>${detail}</pre>`}</li>`;
 }

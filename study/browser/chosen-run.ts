@@ -2,7 +2,6 @@
 
 import { variationOf } from '../../harness/conformance/run/variation.ts';
 import type { Bug, ScenarioData, Script } from '../player/data.ts';
-import { type Puzzle, puzzleOf } from '../player/exercises.ts';
 import { eventsOf } from '../player/observe.ts';
 import type { Play, Player } from '../player/player.ts';
 import { type Address, unpackEvents, variationIn } from './address.ts';
@@ -13,8 +12,6 @@ export interface ChosenRun {
   readonly bug?: Bug | undefined;
   /** Absent for a bug that no short run shows, and if the code takes no step. */
   readonly play: Play | undefined;
-  /** Set in a `break` exercise. */
-  readonly puzzle?: Puzzle | undefined;
   /** The URL named a run that does not exist. */
   readonly isLost: boolean;
 }
@@ -30,8 +27,8 @@ export async function chosenRun(
     return { address, bug, play: undefined, isLost: false };
   if (bug !== undefined || address.bug === undefined) {
     // The events of a link are untrusted, and may be invalid in any way.
-    const run = await runAt(player, address, bug).catch(() => undefined);
-    if (run?.play?.run.steps.length) return { ...run, address, bug, isLost: false };
+    const play = await runAt(player, address, bug).catch(() => undefined);
+    if (play?.run.steps.length) return { play, address, bug, isLost: false };
   }
   const fallback = first && (await player.play(first));
   return {
@@ -45,22 +42,18 @@ async function runAt(
   player: Player,
   address: Address,
   bug: Bug | undefined,
-): Promise<Pick<ChosenRun, 'play' | 'puzzle'>> {
+): Promise<Play | undefined> {
   const { story: scenario, path, task, end } = address;
   const script: Script | undefined =
     bug?.shortRun ?? player.data.scenarios.find(({ slug }) => slug === scenario);
   const known = script && (await player.play(script, bug?.code));
-  const puzzle = known && task === 'break' ? puzzleOf(known) : undefined;
   const fixed = task === 'fixed' ? known?.counterpart : undefined;
-  const given = fixed ? eventsOf(fixed.run) : puzzle?.events.slice(0, puzzle.given);
-  if (path === undefined && given === undefined) return { play: known };
+  const given = fixed && eventsOf(fixed.run);
+  if (path === undefined && given === undefined) return known;
   const events = path === undefined ? given : await unpackEvents(path);
   const rest = {
     ...variationOf(path === undefined ? script : variationIn(address)),
     settles: end === 'settled',
   };
-  return {
-    puzzle,
-    play: events && (await player.play({ ...rest, events }, fixed ? undefined : bug?.code)),
-  };
+  return events && player.play({ ...rest, events }, fixed ? undefined : bug?.code);
 }

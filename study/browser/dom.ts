@@ -48,3 +48,5 @@ export async function copyFrom(button: HTMLElement, text: string): Promise<void>
     prompt('Copy this:', text);
   }
 }
+
+export const mayMove = (): boolean => !matchMedia('(prefers-reduced-motion: reduce)').matches;

@@ -1,9 +1,10 @@
-/** The entry point of editor.js, which is loaded when the reader opens the Code view: CodeMirror, and the TypeScript compiler. */
+/** The entry point of editor.js, which is loaded when the reader opens the Code view or a lab: CodeMirror, and the TypeScript compiler. */
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { javascriptLanguage } from '@codemirror/lang-javascript';
 import {
   bracketMatching,
   HighlightStyle,
+  indentOnInput,
   StreamLanguage,
   syntaxHighlighting,
 } from '@codemirror/language';
@@ -95,6 +96,7 @@ function create(parent: HTMLElement, { onChange, onLine }: EditorEvents): Editor
     highlightActiveLine(),
     history(),
     bracketMatching(),
+    indentOnInput(),
     keymap.of(keys),
     syntaxHighlighting(colours),
     listener,
@@ -107,7 +109,7 @@ function create(parent: HTMLElement, { onChange, onLine }: EditorEvents): Editor
           ? [tla, tlaTooltips]
           : file.endsWith('.txt')
             ? []
-            : typescript;
+            : [typescript, EditorView.lineWrapping];
         const label = EditorView.contentAttributes.of({ 'aria-label': file });
         view.setState(EditorState.create({ doc: text, extensions: [common, language, label] }));
       }

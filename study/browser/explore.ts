@@ -4,15 +4,13 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import { variationOf } from '../../harness/conformance/run/variation.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';
-import { bugView, findingView } from '../page/bug-view.ts';
-import { breakBanner, solvedBanner } from '../page/exercise-view.ts';
-import { optionsView, refusalsView, runsView } from '../page/explore-view.ts';
+import { bugView } from '../page/bug-view.ts';
+import { bugRunsView, optionsView, refusalsView, runsView } from '../page/explore-view.ts';
 import { continuation } from '../player/autoplay.ts';
 import type { ScenarioData } from '../player/data.ts';
 import type { Diagram } from '../player/diagram.ts';
 import { refusalsOf } from '../player/enabled-actions.ts';
 import { keySteps, runPlayback, stateOf } from '../player/frames.ts';
-import { harmsIn } from '../player/observe.ts';
 import { optionsIn } from '../player/options.ts';
 import type { Play, Player } from '../player/player.ts';
 import { type Address, packEvents, readAddress, runOf, writeAddress } from './address.ts';
@@ -20,7 +18,7 @@ import { clearChecks, showChecks } from './checks.ts';
 import { type ChosenRun, chosenRun } from './chosen-run.ts';
 import { copyFrom, fill, onClick, one } from './dom.ts';
 import { atArrow, atCluster, atGap, type Choice } from './faults.ts';
-import { markSolved } from './protocol.ts';
+import { protocolBugs } from './protocol.ts';
 import { Stepper } from './stepper.ts';
 
 /** A run that plays by itself grows by this many events at a time, and each time is replayed from its start. */
@@ -58,6 +56,11 @@ export class Explore {
       onEnd: () => this.#extend(),
     });
     fill(one('#runs'), runsView(scenarios, taught));
+    // The bugs may still be being built.
+    void protocolBugs().then((bugs) => {
+      one('#runs').insertAdjacentHTML('beforeend', bugRunsView(bugs).text);
+      selectRun(this.#shown?.address);
+    });
     this.#listen();
     this.#listenForFaults();
   }
@@ -81,7 +84,7 @@ export class Explore {
     this.#hash = hash;
     fill(one('#banner'), chosen && bannerOf(chosen));
     clearChecks(one('#search-result'));
-    one<HTMLSelectElement>('#runs').value = chosen?.address.story ?? '';
+    selectRun(chosen?.address);
     one('#stage').hidden = chosen?.play === undefined;
     // The copied command would run the code without the planted bug.
     one('#replay').hidden = chosen?.play === undefined || chosen.bug !== undefined;
@@ -95,7 +98,7 @@ export class Explore {
     const { play, address } = chosen;
     const { steps } = play.run;
     const key = one<HTMLInputElement>('#detail').checked ? [...steps.keys()] : keySteps(play);
-    const isAtEnd = address.end !== undefined || address.task === 'break';
+    const isAtEnd = address.end !== undefined;
     const opening = isAtEnd
       ? steps.length - 1
       : (play.findings[0]?.index ?? keySteps(play)[0] ?? 0);
@@ -204,7 +207,7 @@ export class Explore {
     const view = one('#view-explore');
     const runs = one<HTMLSelectElement>('#runs');
     runs.onchange = () => {
-      location.hash = writeAddress({ story: runs.value });
+      location.hash = runs.value;
     };
     one('#detail').onchange = () => void this.follow(readAddress(location.hash));
     one('#why').ontoggle = () => this.#explainActions();
@@ -263,7 +266,13 @@ export class Explore {
   }
 }
 
-function bannerOf({ address, bug, play, puzzle, isLost }: ChosenRun): Markup | undefined {
+function selectRun({ story, bug }: Address = {}): void {
+  const runs = one<HTMLSelectElement>('#runs');
+  runs.value = writeAddress({ story, bug });
+  if (runs.selectedIndex < 0) runs.value = '';
+}
+
+function bannerOf({ address, bug, play, isLost }: ChosenRun): Markup | undefined {
   const banner = (kind: string, words: Markup) => markup`<p class="banner ${kind}">${words}</p>`;
   if (isLost)
     return banner(
@@ -282,12 +291,7 @@ function bannerOf({ address, bug, play, puzzle, isLost }: ChosenRun): Markup | u
       'fixed',
       markup`<b>The correct code</b>, with the same events as far as they can happen. ${back}`,
     );
-  if (puzzle === undefined)
-    return address.path === undefined
-      ? bugView(bug, play)
-      : banner('own', markup`<b>Your own run</b>, with the bug “${bug.name}”. ${back}`);
-  const [harm] = harmsIn(play.findings);
-  if (harm === undefined) return breakBanner(bug, puzzle, play);
-  markSolved(`break-${bug.slug}`);
-  return solvedBanner(bug, findingView(harm, play));
+  return address.path === undefined
+    ? bugView(bug, play)
+    : banner('own', markup`<b>Your own run</b>, with the bug “${bug.name}”. ${back}`);
 }

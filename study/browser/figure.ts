@@ -2,7 +2,7 @@
 import type { Figure } from '../player/figure.ts';
 import type { Play } from '../player/player.ts';
 import { packEvents, readAddress, writeAddress } from './address.ts';
-import { one } from './dom.ts';
+import { mayMove, one } from './dom.ts';
 import { atCluster } from './faults.ts';
 import { Stepper, type StepperOptions } from './stepper.ts';
 
@@ -30,8 +30,7 @@ export function showFigure(figure: HTMLElement, { play, playback, ...options }: 
   stepper.show(playback, playback.length - 1);
   figure.style.setProperty('--tallest', `${one('.scene', figure).offsetHeight}px`);
   stepper.go(0);
-  if (figure === one('figure.run') && !matchMedia('(prefers-reduced-motion: reduce)').matches)
-    playInView(figure, stepper);
+  if (figure === one('figure.run') && mayMove()) playInView(figure, stepper);
   return stepper;
 }
 

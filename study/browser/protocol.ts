@@ -1,4 +1,4 @@
-/** The data of the page's protocol, loaded on first use, and the reader's progress in its exercises. */
+/** The data of the page's protocol, loaded on first use. */
 import { grammarOf, sharedModule } from 'virtual:page';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
 import type { Bug, ProtocolData } from '../player/data.ts';
@@ -16,23 +16,3 @@ export async function playerFor(data: ProtocolData): Promise<Player> {
 export const protocolData = once(() => loadPart<ProtocolData>('data', `${name()}.js`));
 export const protocolPlayer = once(async () => playerFor(await protocolData()));
 export const protocolBugs = once(() => loadPart<readonly Bug[]>('bugs', `${name()}.bugs.js`));
-
-const storageKey = (): string => `lockstep solved ${name()}`;
-
-/** Without storage, as in some private windows, progress lasts as long as the page. */
-export const solvedExercises = once((): Set<string> => {
-  try {
-    return new Set(JSON.parse(localStorage.getItem(storageKey()) ?? '[]'));
-  } catch {
-    return new Set();
-  }
-});
-
-export function markSolved(id: string): void {
-  const solved = solvedExercises().add(id);
-  try {
-    localStorage.setItem(storageKey(), JSON.stringify([...solved]));
-  } catch {
-    // See `solvedExercises`.
-  }
-}

@@ -90,6 +90,7 @@ export class Stepper {
     this.#frame = frame;
     for (const [name, content] of Object.entries(parts))
       fill(one(`[data-part=${name}]`, root), content);
+    one('.sources', root).hidden = parts.sources === undefined;
     one('.variables', root).hidden = parts.state === undefined;
     if (timeline.kind === 'diagram') {
       fill(one('.heads', root), headsView(timeline, stop, this.#options.hasFaults === true));

@@ -3,9 +3,8 @@
  * shown at once, but run only after the reader has agreed, and only in a worker.
  */
 import { markup } from '../../harness/conformance/report/markup.ts';
-import { solvedBanner } from '../page/exercise-view.ts';
 import { diffView } from '../page/step-view.ts';
-import type { Bug, CodeChange, Patch, ProtocolData } from '../player/data.ts';
+import type { CodeChange, Patch, ProtocolData } from '../player/data.ts';
 import {
   affectedConfigs,
   isSpecification,
@@ -16,11 +15,10 @@ import {
 } from '../player/edits.ts';
 import { changedFunctionOf, patchBetween, patched } from '../player/patches.ts';
 import { type Address, writeAddress } from './address.ts';
-import { clearChecks, showChecks } from './checks.ts';
+import { clearChecks, showChecks, showError } from './checks.ts';
 import { all, copyFrom, fill, onClick, one } from './dom.ts';
 import type { Editor } from './editor.ts';
 import { forAddress, fromAddress } from './packed.ts';
-import { markSolved, protocolBugs } from './protocol.ts';
 
 interface Pane {
   readonly editor: Editor;
@@ -33,8 +31,6 @@ export class Workbench {
   readonly #panes: readonly Pane[];
   #texts: Map<string, string>;
   #address: Address = {};
-  /** The bug that the reader is to repair. */
-  #bug: Bug | undefined;
   /** The edits come from a link, and the reader has not yet agreed to run them. */
   #isForeign = false;
 
@@ -51,7 +47,7 @@ export class Workbench {
     );
     one('#check').onclick = () => void this.#check();
     one('#reset').onclick = () => {
-      this.#load(this.#bug?.code?.edits ?? [], false);
+      this.#load([], false);
       void this.#store();
     };
     one('#share-edits').onclick = () => void copyFrom(one('#share-edits'), location.href);
@@ -67,6 +63,7 @@ export class Workbench {
   #paneIn(pane: HTMLElement, isLeft: boolean): Pane {
     const select = one<HTMLSelectElement>('select', pane);
     const files = [...this.#original.keys()].filter((file) => isSpecification(file) === isLeft);
+    pane.hidden = files.length === 0;
     const folderOf = (file: string): string => file.replace(/[^/]*$/, '');
     fill(
       select,
@@ -93,21 +90,16 @@ export class Workbench {
   }
 
   async follow(address: Address): Promise<void> {
-    const { file, line, repair, edit } = address;
+    const { file, line, edit } = address;
     // A link without edits keeps those that the reader has made.
-    if (repair !== this.#address.repair || (edit !== undefined && edit !== this.#address.edit)) {
-      this.#bug =
-        repair === undefined
-          ? undefined
-          : (await protocolBugs()).find(({ slug }) => slug === repair);
-      const given = edit === undefined ? undefined : await this.#patchesIn(edit);
-      this.#load(given ?? this.#bug?.code?.edits ?? [], given !== undefined);
-      if (edit !== undefined && given === undefined)
+    if (edit !== undefined && edit !== this.#address.edit) {
+      const given = await this.#patchesIn(edit);
+      this.#load(given ?? [], given !== undefined);
+      if (given === undefined)
         fill(
           one('#task'),
           markup`<p class="banner lost">The edits in this link do not fit the files, so they are left out.</p>`,
         );
-      this.#openBoth(this.#bug?.code?.functions[0]);
     }
     if (file !== undefined) {
       const [changed] = this.#changes([file]);
@@ -132,12 +124,8 @@ export class Workbench {
     one<HTMLButtonElement>('#check').disabled = isForeign;
     clearChecks(one('#results'));
     for (const { select } of this.#panes) this.#open({ file: select.value, line: 1 });
-    const bug = this.#bug;
     const consent = markup`<div class="banner consent"><p><b>This link contains edits.</b> If you run them, they can do whatever a script on this page can. Read them first.</p>${this.#changes(this.#edited()).map(diffView)}<button type="button" data-agree>Allow these edits to run</button></div>`;
-    const task =
-      bug &&
-      markup`<p class="banner task"><b>Repair:</b> <code>${bug.code?.functions.map(({ name }) => `${name}()`).join(', ')}</code> has a bug. Press Check to see it fail, and edit the code until all checks pass.</p>`;
-    fill(one('#task'), isForeign ? consent : task);
+    fill(one('#task'), isForeign ? consent : undefined);
   }
 
   #open(place: Place | undefined): void {
@@ -176,8 +164,7 @@ export class Workbench {
 
   async #store(): Promise<void> {
     const text = JSON.stringify(this.#patches());
-    const edit =
-      text === JSON.stringify(this.#bug?.code?.edits ?? []) ? undefined : await forAddress(text);
+    const edit = text === '[]' ? undefined : await forAddress(text);
     if (text !== JSON.stringify(this.#patches())) return; // A later edit stores itself.
     this.#address = { view: 'code', ...this.#address, edit };
     if (!one('#view-code').hidden) history.replaceState(null, '', writeAddress(this.#address));
@@ -185,29 +172,16 @@ export class Workbench {
 
   async #check(): Promise<void> {
     if (this.#isForeign) return;
-    const [data, bug, edited, results] = [this.#data, this.#bug, this.#edited(), one('#results')];
+    const [data, edited, results] = [this.#data, this.#edited(), one('#results')];
     const chosen = one<HTMLSelectElement>('#configs').value;
-    // An exact repair leaves no edit, and still needs no model checking.
-    const affected = bug && edited.length === 0 ? [] : affectedConfigs(data, this.#texts, edited);
-    const configs = chosen === '' ? affected : [chosen];
+    const configs = chosen === '' ? affectedConfigs(data, this.#texts, edited) : [chosen];
     let change: CodeChange | undefined;
     try {
       change = await this.#codeChange();
     } catch (error) {
-      clearChecks(results);
-      results.dataset.verdict = 'error';
-      return fill(
-        results,
-        markup`<div class="results"><ul><li class="error"><pre>${(error as Error).message}</pre></li></ul></div>`,
-      );
+      return showError(results, error as Error);
     }
-    const plan = { configs, code: { change, first: bug?.shortRun ?? bug?.script } };
-    const isOk = await showChecks(results, { ...data, texts: [...this.#texts] }, plan);
-    const planted = bug?.code?.edits.map(({ file }) => file) ?? [];
-    // Changing the specification or the model is no repair.
-    if (bug === undefined || !isOk || !edited.every((file) => planted.includes(file))) return;
-    markSolved(`repair-${bug.slug}`);
-    fill(one('#task'), solvedBanner(bug, markup`All checks pass. The bug was: ${bug.name}.`));
+    await showChecks(results, { ...data, texts: [...this.#texts] }, { configs, code: { change } });
   }
 
   /** Compiling does not run the code. Rejects on a syntax error. */
@@ -228,9 +202,6 @@ export class Workbench {
         ),
       );
     }
-    // In an exercise, a diff would give the answer away.
-    return files.length === 0
-      ? undefined
-      : { patches, functions: this.#bug ? [] : this.#changes(files) };
+    return files.length === 0 ? undefined : { patches, functions: this.#changes(files) };
   }
 }

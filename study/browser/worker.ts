@@ -4,13 +4,14 @@
  */
 import type { Series } from '../page/chart-view.ts';
 import { type CheckPlan, type CheckResult, runChecks } from '../player/check-edits.ts';
+import { checkLab, type LabPlan } from '../player/check-lab.ts';
 import type { ProtocolData } from '../player/data.ts';
 import type { Player } from '../player/player.ts';
 import { playerFor } from './protocol.ts';
 import { once } from './scripts.ts';
 
 export type Request =
-  | { readonly plan: CheckPlan }
+  | { readonly plan: CheckPlan | LabPlan }
   | { readonly chart: string; readonly values: Readonly<Record<string, number>> };
 
 type Reply =
@@ -23,8 +24,12 @@ export function serveRequests(): void {
   let loading: Promise<Player> | undefined;
   const reply = (message: Reply): void => postMessage(message);
   const answer = async (player: Player, request: Request): Promise<Series | undefined> => {
-    if ('plan' in request)
-      return void (await runChecks(player, request.plan, (progress) => reply({ progress })));
+    if ('plan' in request) {
+      const { plan } = request;
+      const report = (progress: CheckResult): void => reply({ progress });
+      await ('stage' in plan ? checkLab(player, plan, report) : runChecks(player, plan, report));
+      return undefined;
+    }
     const { charts = [] } = (await player.model()).lesson ?? {};
     return charts.find(({ name }) => name === request.chart)?.compute(request.values);
   };

@@ -17,7 +17,6 @@ import { patchBetween } from '../player/patches.ts';
 import { slugsOf } from '../player/words.ts';
 import { compileModules } from './compiled-modules.ts';
 import { demonstrated, type Runs, searched } from './harmful-runs.ts';
-import { withLineFeeds } from './sources.ts';
 
 /** Random runs are searched only while the demonstrations show fewer bugs than this. */
 const shownMin = 3;
@@ -54,26 +53,18 @@ export async function collectBugs(model: Model, project: ProjectPaths): Promise<
       if (compiled !== undefined)
         patches.push(patchBetween(path, compiled, await transpile(path, text)));
     }
-    const edits = [...texts].map(([path, text]) =>
-      editOf(path, withLineFeeds(read(path)), withLineFeeds(text)),
-    );
     const functions = changedFunctions(mutant, texts, read, compiler);
     return {
       slug: slugs[index] ?? '',
       name: mutant.name,
       source: mutant.source,
       ...(mutant.spec && { spec: mutant.spec }),
-      ...(mutant.code && { code: { patches, edits, functions } }),
+      ...(mutant.code && { code: { patches, functions } }),
       ...runs,
       script: runs.script ?? runs.shortRun,
     };
   });
   return Promise.all(bugs);
-}
-
-/** A deleted statement leaves its indentation behind, which would show a reader where to repair. */
-function editOf(path: string, before: string, after: string): Patch {
-  return patchBetween(path, before, after.replace(/^[ \t]+\n/gm, ''));
 }
 
 function changedFunctions(

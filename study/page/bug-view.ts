@@ -1,45 +1,21 @@
-/** The list of a protocol's bugs, and the banner above a bug's run. What a run is said to end in is read from that run. */
+/** The banner above a bug's run. What a run is said to end in is read from that run. */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { Bug } from '../player/data.ts';
-import type { PlayedBug } from '../player/exercises.ts';
 import { keySteps } from '../player/frames.ts';
 import { harmsIn, type Located } from '../player/observe.ts';
 import type { Play } from '../player/player.ts';
 import { verdictOf } from '../player/verdicts.ts';
 import { sentence } from '../player/words.ts';
 import { diffView } from './step-view.ts';
-import { plural, wordsMarkup } from './text.ts';
+import { wordsMarkup } from './text.ts';
 
-/** `shown` have a short run, or a figure in the lesson. */
-export function bugsView(all: readonly Bug[], shown: readonly PlayedBug[]): Markup {
-  if (all.length === 0) return markup`<p class="none">This model has no mutants.</p>`;
-  const others = all.filter((bug) => !shown.some((each) => each.bug === bug));
-  return markup`${
-    shown.length > 0 &&
-    markup`<p class="intro">Each bug is a small change to the real code. Follow it from the changed line to its harm.</p><ul class="bugs">${shown.map(cardView)}</ul>`
-  }${
-    others.length > 0 &&
-    markup`<section class="others"><h2>${shown.length > 0 ? 'Other bugs' : 'Bugs'} that the tests must catch</h2><ul>${others.map(
-      ({ slug, name, source }) =>
-        markup`<li><a href="#bug=${slug}">${sentence(name)}</a><small>${sentence(source)}</small></li>`,
-    )}</ul></section>`
-  }`;
-}
-
-function cardView({ bug: { slug, name, shortRun }, play, harm }: PlayedBug): Markup {
-  const [href, where] = shortRun
-    ? [`#bug=${slug}`, plural(keySteps(play).length, 'step')]
-    : [`#s-bug-${slug}`, 'In the lesson'];
-  return markup`<li><a href="${href}"><h2>${sentence(name)}</h2><span>${findingView(harm, play)}</span><small>${where} →</small></a></li>`;
-}
-
-export function findingView(finding: Located, play: Play): Markup {
+function findingView(finding: Located, play: Play): Markup {
   const { title, words } = verdictOf(finding, play);
   return markup`<b>${title}</b> ${wordsMarkup(words)}`;
 }
 
 /** The link has the number that the stepper shows. */
-export function stepLink({ slug }: Bug, play: Play, index: number): Markup {
+function stepLink({ slug }: Bug, play: Play, index: number): Markup {
   return markup`<a href="#bug=${slug}&amp;step=${index + 1}">step ${keySteps(play).indexOf(index) + 1}</a>`;
 }
 
@@ -52,7 +28,7 @@ export function bugView(bug: Bug, play: Play | undefined): Markup {
   return markup`<div class="banner bug"><header><h2>${sentence(name)}</h2><small>${sentence(source)}</small></header>
 <div class="sides"><div class="change">${change}</div>${play && harmView(bug, play)}</div><p class="ways">${
     play && markup`<a href="#bug=${slug}&amp;task=fixed">Replay without the bug</a>`
-  }${spec && markup`<a href="#check=${spec.config}">Model-check the same bug</a>`}<a href="#view=bugs">All bugs</a></p></div>`;
+  }${spec && markup`<a href="#check=${spec.config}">Model-check the same bug</a>`}<a href="#s-planted-bugs">All bugs</a></p></div>`;
 }
 
 function harmView(bug: Bug, play: Play): Markup | undefined {

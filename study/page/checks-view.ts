@@ -1,11 +1,11 @@
 /** "What is checked", the part of a protocol's reference that is generated from its model. */
 import fc from 'fast-check';
 import type { Model, ModelConfig } from '../../harness/conformance/model/model.ts';
+import { hasSpecification } from '../../harness/conformance/model/no-specification.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { inVariation } from '../../harness/conformance/run/variation.ts';
-import { sentence } from '../player/words.ts';
-import { plural } from './text.ts';
+import { plural, sentence, slugsOf } from '../player/words.ts';
 
 export function checksView(model: Model, word: string): Markup {
   const { configs, scenarios = [] } = model;
@@ -14,7 +14,21 @@ export function checksView(model: Model, word: string): Markup {
     markup`<h3>${title}</h3><ul>${[...new Set(all.map(({ name }) => name))].map((name) => markup`<li>${sentence(name)}</li>`)}</ul>`;
   return markup`<p><code>npx lockstep verify ${word}</code> runs these checks. The larger configurations need <code>--thorough</code>.</p>${tableView(['check', 'what it covers'], methodsOf(model))}
 ${named('Requirements on the code', requirementsOf(model))}${named('Requirements under load', model.soak?.checks ?? [])}${named('Scenarios', scenarios)}
-<h3>Configurations</h3><p>Choose one to run the model checker here.</p>${tableView(['configuration', 'expected result'], configs.map(configRow))}`;
+${bugsView(model)}${configs.length > 0 && markup`<h3>Configurations</h3><p>Choose one to run the model checker here.</p>${tableView(['configuration', 'expected result'], configs.map(configRow))}`}`;
+}
+
+function bugsView({ mutants }: Model): Markup | false {
+  const slugs = slugsOf(mutants.map(({ name }) => name));
+  const rows = mutants.map(
+    ({ name, source }, i): Row => [
+      markup`<a href="#bug=${slugs[i]}">${sentence(name)}</a>`,
+      source,
+    ],
+  );
+  return (
+    rows.length > 0 &&
+    markup`<h3 id="s-planted-bugs">Planted bugs</h3>${tableView(['bug', 'source'], rows)}`
+  );
 }
 
 /** Some models have a kind of requirement only in their drawn settings. `verify` reports a setting that throws. */
@@ -36,21 +50,31 @@ type Row = readonly [Markup | string, Markup | string | false | undefined];
 function methodsOf(model: Model): readonly Row[] {
   const { configs, replay, refineAlso = [], mappings = [], object, condition, mutants } = model;
   const modules = new Set([model, ...mappings].map(({ mapping }) => mapping.module));
+  const isSpecified = hasSpecification(replay);
+  const compared = isSpecified
+    ? `Each step is compared with ${[...modules].join(', ')}`
+    : 'There is no specification';
   const clients = [object && 'linearizability', condition?.name].filter(Boolean).join('; ');
   return [
-    ['Model checking', `The specification, in ${plural(configs.length, 'configuration')}.`],
+    [
+      'Model checking',
+      isSpecified && `The specification, in ${plural(configs.length, 'configuration')}.`,
+    ],
     [
       'Random runs',
-      `${plural(replay.histories, 'run')} of the code${replay.settings ? ', and further ones with drawn options' : ''}. Each step is compared with ${[...modules].join(', ')}.`,
+      `${plural(replay.histories, 'run')} of the code${replay.settings ? ', and further ones with drawn options' : ''}. ${compared}.`,
     ],
     ['Faults in those runs', `${sentence(replay.faults.join(', ') || 'none')}.`],
     ['What clients see', clients && `${sentence(clients)}.`],
-    ['Refinement', `Every run of the code in ${plural(1 + refineAlso.length, 'small scope')}.`],
+    [
+      'Refinement',
+      isSpecified && `Every run of the code in ${plural(1 + refineAlso.length, 'small scope')}.`,
+    ],
     ['Soak', model.soak && 'Long runs on a clock, under load and faults.'],
     [
       'Mutants',
       mutants.length > 0 &&
-        markup`<a href="#view=bugs">${plural(mutants.length, 'planted bug')}</a> that the checks must catch.`,
+        markup`<a href="#s-planted-bugs">${plural(mutants.length, 'planted bug')}</a> that the checks must catch.`,
     ],
   ];
 }

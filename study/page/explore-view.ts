@@ -1,6 +1,6 @@
 /** The parts of the Explore view around its stepper: the runs, the possible events, and the disabled actions. */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
-import type { ScenarioData } from '../player/data.ts';
+import type { Bug, ScenarioData } from '../player/data.ts';
 import type { Refusal } from '../player/enabled-actions.ts';
 import type { Option } from '../player/options.ts';
 import { sentence, showAsked } from '../player/words.ts';
@@ -10,7 +10,7 @@ import { wordsMarkup } from './text.ts';
 /** The lesson's runs come first. */
 export function runsView(scenarios: readonly ScenarioData[], taught: readonly string[]): Markup {
   const option = ({ slug, name }: ScenarioData) =>
-    markup`<option value="${slug}">${sentence(name)}</option>`;
+    markup`<option value="#story=${slug}">${sentence(name)}</option>`;
   const group = (label: string, all: readonly ScenarioData[]) =>
     all.length > 0 && markup`<optgroup label="${label}">${all.map(option)}</optgroup>`;
   const first = taught.flatMap(
@@ -20,6 +20,14 @@ export function runsView(scenarios: readonly ScenarioData[], taught: readonly st
     'Other scenarios',
     scenarios.filter((scenario) => !first.includes(scenario)),
   )}`;
+}
+
+/** The bugs whose harm a short run shows. The reference lists all. */
+export function bugRunsView(bugs: readonly Bug[]): Markup {
+  const options = bugs
+    .filter(({ shortRun }) => shortRun)
+    .map(({ slug, name }) => markup`<option value="#bug=${slug}">Bug: ${name}</option>`);
+  return markup`<optgroup id="bug-runs" label="With a planted bug"${options.length === 0 && markup` hidden`}>${options}</optgroup>`;
 }
 
 /** The options by node, and last those of the network. A group with many of them is folded. */

@@ -1,9 +1,10 @@
-/** The front page: a running figure, a path for a beginner, the ideas, and the book's table of contents. */
+/** The front page: a running figure, a path for a beginner, the labs, the ideas, and the book's table of contents. */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import { book, type Chapter, type Entry, placeInBook, sectionsIn } from './book.ts';
 import { documentOf } from './document.ts';
 import type { Guide } from './guides.ts';
 import { ideas } from './ideas.ts';
+import type { Lab } from './lab-page.ts';
 import type { Rendered } from './markdown.ts';
 import { proseMarkup } from './text.ts';
 
@@ -24,7 +25,7 @@ const path: Readonly<Record<string, string>> = {
 /** `lessons` are by page. */
 export function frontPage(
   entries: readonly Entry[],
-  guides: readonly Guide[],
+  { guides, labs }: { readonly guides: readonly Guide[]; readonly labs: readonly Lab[] },
   lessons: ReadonlyMap<string, Rendered>,
 ): string {
   const stages = Object.keys(path).flatMap(
@@ -47,6 +48,7 @@ export function frontPage(
     ({ name, title }) => markup`<a class="button" href="${name}.html">${title}</a>`,
   )}</p></div>
 <main>${stages.length > 1 && markup`<section class="part wide" id="path"><h2>A first path</h2><ol class="tiles">${stages.map((entry) => tile(entry, path[entry.name]))}</ol></section>`}
+${labs.length > 0 && markup`<section class="part wide" id="labs"><h2>Labs: write it yourself</h2><ol class="tiles">${labs.map((lab) => tile(lab, lab.goal))}</ol></section>`}
 <section class="part wide" id="ideas"><h2>Ideas</h2><ul class="tiles">${ideas.map((idea) => tile(idea, idea.question))}</ul></section>
 ${parts}${own.length > 0 && markup`<section class="part wide"><h2>${parts.length === 0 ? 'Protocols' : 'Your own'}</h2><ul class="cards">${own.map((entry) => cardView(entry, []))}</ul></section>`}</main>
 ${parts.length > 0 && markup`<footer class="wide"><p>The chapters and sections are those of <i>Understanding Distributed Systems</i> by Roberto Vitillo, second edition.</p></footer>`}`;

@@ -83,7 +83,7 @@ export function ideaPage(idea: Idea, lessons: ReadonlyMap<string, Rendered>): Gu
   return { name, title, page, documents };
 }
 
-function documentsOf(
+export function documentsOf(
   name: string,
   title: string,
   { sections }: Rendered,

@@ -3,7 +3,6 @@
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { provenanceOf } from '../../harness/conformance/model/revision.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
-import { sentence } from '../player/words.ts';
 import { type Entry, placeInBook } from './book.ts';
 import { checksView } from './checks-view.ts';
 import { documentOf, neighboursView } from './document.ts';
@@ -19,24 +18,19 @@ export interface ProtocolPage {
   readonly reference: Rendered;
   /** The protocol's argument in a command line. */
   readonly word: string;
+  /** The link to its lab, or to the list of labs. Absent if the site has none. */
+  readonly lab: string | undefined;
 }
 
-const views = ['lesson', 'explore', 'bugs', 'exercises', 'code', 'reference'] as const;
-
 export function protocolPage(page: ProtocolPage): string {
-  const { entry, model, lesson, word } = page;
-  const main = markup`<div class="top wide"><h1>${entry.title}</h1><nav class="tabs" aria-label="Views">${views.map(
-    (view) =>
-      markup`<a href="#view=${view}"${view === 'lesson' && markup` aria-current="page"`}>${sentence(view)}</a>`,
-  )}</nav></div>
+  const { entry, model, lesson, word, lab } = page;
+  const main = markup`<div class="top wide"><h1>${entry.title}</h1><nav class="tabs" aria-label="Views"><a href="#view=lesson" aria-current="page">Lesson</a>${lab && markup`<a href="${lab}">Lab</a>`}<a href="#view=explore">Explore</a><a href="#view=code">Code</a></nav></div>
 <main><article id="view-lesson" class="prose wide">${lessonView(page)}</article>
 <section id="view-explore" class="wide" data-taught="${JSON.stringify(lesson.scenarios)}" data-revision="${provenanceOf(model).revision}" data-command="npx lockstep replay ${word} --token" hidden>${exploreView}</section>
-<section id="view-bugs" class="wide" hidden><p class="waiting">Loading the bugs …</p></section>
-<section id="view-exercises" class="wide" hidden><p class="waiting">Loading the exercises …</p></section>
 <section id="view-code" class="wide" hidden>${codeView}</section>
 <article id="view-reference" class="prose wide" hidden>${referenceView(page)}</article></main>
 ${neighboursView(entry, page.entries)}
-<footer class="wide"><p>In a terminal, <code>npx lockstep verify ${word}</code> checks the specification and the code. <a href="tla.html">How to read TLA+</a></p></footer>
+<footer class="wide"><p>In a terminal, <code>npx lockstep verify ${word}</code> runs all its checks. <a href="#view=reference">Reference</a> · <a href="tla.html">How to read TLA+</a></p></footer>
 ${keysView}`;
   return documentOf(
     { title: `${entry.title} · Lockstep`, crumbs: crumbsOf(entry), protocol: entry.name },
@@ -52,11 +46,11 @@ function crumbsOf(entry: Entry): Markup | undefined {
   return markup`<span>${part.title}</span><a href="index.html#chapter-${chapter.number}">${chapter.number} ${chapter.title}</a>`;
 }
 
-function lessonView({ lesson }: ProtocolPage): Markup {
+function lessonView({ lesson, lab }: ProtocolPage): Markup {
   const lead =
     lesson.lead ??
     markup`This protocol has no README yet. <a href="#view=explore">Explore its runs</a>.`;
-  return markup`<p class="lead">${lead}</p>${lesson.body}<p class="ways onward"><a class="button primary" href="#view=exercises">Try the exercises</a><a class="button" href="#view=bugs">See its bugs</a><a class="button" href="#view=reference">Read the reference</a></p>`;
+  return markup`<p class="lead">${lead}</p>${lesson.body}<p class="ways onward">${lab && markup`<a class="button primary" href="${lab}">Try a lab</a>`}<a class="button" href="#view=explore">Explore its runs and bugs</a><a class="button" href="#view=reference">Read the reference</a></p>`;
 }
 
 function referenceView({ reference: { lead, body, sections }, model, word }: ProtocolPage): Markup {

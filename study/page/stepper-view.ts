@@ -20,7 +20,7 @@ export function stepperView(timeline?: Markup, more?: Markup): Markup {
   return markup`<div class="stepper${more && ' full'}${timeline && ' told'}"><fieldset class="bar" disabled><button type="button" class="primary" data-do="play">Play</button><button type="button" data-do="back" aria-label="Previous step">←</button><button type="button" data-do="forth" aria-label="Next step">→</button><input type="range" min="1" max="2" value="1" aria-label="Step"><span class="count"></span><select aria-label="Speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="3">3×</option><option value="10">10×</option></select></fieldset>
 ${!timeline && steps}
 <div class="scene"><div data-part="sentence" aria-live="polite"><p class="waiting">Loading the run …</p></div><div class="pictures"><div data-part="cluster"></div><div><div data-part="verdicts"></div><div data-part="picture"></div></div></div>${!timeline && lamps}</div>
-<div class="depth">${folded}${more}<details${open}><summary>Specification and code<span data-part="actions"></span></summary><div data-part="sources"></div></details><details class="variables"${open}><summary>Variables of the specification</summary><div data-part="state"></div></details></div></div>`;
+<div class="depth">${folded}<details class="sources"${open}><summary>Specification and code<span data-part="actions"></span></summary><div data-part="sources"></div></details>${more}<details class="variables"${open}><summary>Variables of the specification</summary><div data-part="state"></div></details></div></div>`;
 }
 
 /** The markup of each part of the stepper. */
@@ -32,15 +32,15 @@ export function frameParts(frame: Frame): Readonly<Record<string, Markup | undef
     sentence: sentenceView(frame),
     cluster:
       cluster &&
-      markup`${clusterView(cluster, frame)}<p class="key">${legend} A small ring is a timer. <span role="status">Click a node to crash it, or a message to drop it.</span></p>`,
+      markup`${clusterView(cluster, frame)}<p class="key">${legend} A ring beside a name is a timer, and a dot on a wire is a message. <span role="status">Click a node to crash it, or a message to drop it.</span></p>`,
     verdicts: markup`${verdicts.map(verdictView)}`,
     picture: isDrawn
       ? worldView(frame)
       : markup`<div class="tables">${tables.map(tableView)}</div>${historyView(frame.clients)}`,
     lamps: lampsView(lamps),
     actions: markup`${pairs.map(({ action }) => markup`<code>${action.replace(/\(.*/, '')}</code>`)}`,
-    sources: sourcesView(frame),
-    state: isDrawn ? markup`${tables.map(tableView)}` : undefined,
+    sources: frame.isCodeOnly ? undefined : sourcesView(frame),
+    state: isDrawn && !frame.isCodeOnly ? markup`${tables.map(tableView)}` : undefined,
   };
 }
 

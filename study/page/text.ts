@@ -76,7 +76,3 @@ export function codeMarkup(text: string, language: Language): Markup {
   }
   return markup`${[...parts, text.slice(last)]}`;
 }
-
-export function plural(count: number, noun: string): string {
-  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
-}

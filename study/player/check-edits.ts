@@ -7,12 +7,12 @@ import {
   notCheckedRemark,
   sumAccounts,
 } from '../../harness/conformance/result/accounts.ts';
-import type { ReplayResult } from '../../harness/conformance/result/result.ts';
+import type { Failure, ReplayResult } from '../../harness/conformance/result/result.ts';
 import { roundsMax } from '../../harness/conformance/run/rounds.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
 import { check } from '../../harness/tla/check.ts';
 import { describeDiagnostics } from '../../harness/tla/describe-diagnostics.ts';
-import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
+import { DiagnosticError, EvaluationError } from '../../harness/tla/diagnostic.ts';
 import { counterexampleOf } from './counterexample.ts';
 import type { CodeChange, Script } from './data.ts';
 import { keySteps, runPlayback } from './frames.ts';
@@ -20,26 +20,36 @@ import { worstOf } from './observe.ts';
 import { type Recording, recordingOf } from './playback.ts';
 import type { Play, Player } from './player.ts';
 import { verdictOf } from './verdicts.ts';
-import { plainText, sentence } from './words.ts';
+import { plainText, plural, sentence } from './words.ts';
 
 export interface CheckPlan {
   /** The configurations to model-check, in order. */
   readonly configs: readonly string[];
   /** If set, the code is run too, with this change. */
-  readonly code?: { readonly change?: CodeChange | undefined; readonly first?: Script | undefined };
+  readonly code?: { readonly change?: CodeChange | undefined };
 }
 
 export interface CheckResult {
   readonly subject: string;
   readonly verdict: 'running' | 'ok' | 'violation' | 'unknown' | 'error';
   readonly words: string;
+  /** Text whose lines must be kept. */
+  readonly detail?: string;
   readonly recording?: Recording;
+  /** The failing run that a search has found. */
+  readonly script?: Script;
 }
+
+export type Report = (result: CheckResult) => void;
+export type Outcome = Omit<CheckResult, 'subject'>;
+type OnProgress = (words: string) => void;
+export type Check = readonly [
+  subject: string,
+  run: (onProgress: OnProgress) => Outcome | Promise<Outcome>,
+];
 
 const limits = { statesMax: 3_000_000, secondsMax: 300 };
 const historiesMax = 40;
-/** A repair is judged mainly by the run of its bug. */
-const repairHistoriesMax = 8;
 /** The page's copy of a model lacks these. It has the events of the scenarios, but not their assertions. */
 const notInPage = (['configs', 'scenarios', 'soak.checks', 'soak.bounds'] as const).map(
   (kind): Account => ({ kind, name: '', count: 0, required: false }),
@@ -47,15 +57,15 @@ const notInPage = (['configs', 'scenarios', 'soak.checks', 'soak.bounds'] as con
 /** A recording has the last stops of a long run. */
 const stopsMax = 120;
 
-/** Reports each check when it starts and when it ends. Stops at the first one that fails. */
-export async function runChecks(
+export function runChecks(
   player: Player,
   { configs, code }: CheckPlan,
-  report: (result: CheckResult) => void,
+  report: Report,
 ): Promise<void> {
-  type Check = readonly [subject: string, run: () => Outcome | Promise<Outcome>];
   const checks: readonly Check[] = [
-    ...configs.map((config): Check => [config, () => modelCheck(player, config, report)]),
+    ...configs.map(
+      (config): Check => [config, (onProgress) => modelCheck(player, config, onProgress)],
+    ),
     ...(code === undefined
       ? []
       : ([
@@ -63,11 +73,20 @@ export async function runChecks(
           ['Random histories', () => playHistories(player, code)],
         ] as const)),
   ];
+  return runInOrder(player, checks, report);
+}
+
+/** Reports each check when it starts and when it ends. Stops at the first one that fails. */
+export async function runInOrder(
+  player: Player,
+  checks: readonly Check[],
+  report: Report,
+): Promise<void> {
   for (const [subject, run] of checks) {
     report({ subject, verdict: 'running', words: '' });
     let outcome: Outcome;
     try {
-      outcome = await run();
+      outcome = await run((words) => report({ subject, verdict: 'running', words }));
     } catch (error) {
       outcome = { verdict: 'error', words: describeError(player, error) };
     }
@@ -76,37 +95,31 @@ export async function runChecks(
   }
 }
 
-type Outcome = Omit<CheckResult, 'subject'>;
-
-const count = (many: number): string => many.toLocaleString('en-US');
-
-function modelCheck(
-  player: Player,
-  config: string,
-  report: (result: CheckResult) => void,
-): Outcome {
+export function modelCheck(player: Player, config: string, onProgress: OnProgress): Outcome {
   const spec = player.spec(config);
   const outcome = check(spec.specification, {
     ...limits,
-    onProgress: ({ distinct }) =>
-      report({ subject: config, verdict: 'running', words: `${count(distinct)} states so far` }),
+    onProgress: ({ distinct }) => onProgress(`${plural(distinct, 'state')} so far`),
   });
   const { verdict, violation, distinct, seconds, limit = 'nothing was checked' } = outcome;
-  const effort = `${count(distinct)} states in ${seconds.toFixed(1)} s`;
+  const effort = `${plural(distinct, 'state')} in ${seconds.toFixed(1)} s`;
   if (verdict === 'ok') return { verdict, words: `No violation; all ${effort}.` };
   if (violation === undefined)
     return { verdict: 'unknown', words: `${sentence(limit)}; ${effort}.` };
-  if (outcome.trace.length === 0) return { verdict: 'error', words: sentence(violation.message) };
+  if (outcome.trace.length === 0) return { verdict: 'error', words: withAdvice(violation.message) };
   const recording = counterexampleOf(player.data, spec, { ...outcome, violation });
+  if (violation.name === 'Evaluation')
+    return { verdict: 'error', words: withAdvice(violation.message), recording };
+  const { title, words = [] } = recording.frames.at(-1)?.verdicts[0] ?? {};
   return {
     verdict: 'violation',
-    words: `${recording.frames.at(-1)?.verdicts[0]?.title} Searched ${effort}.`,
+    words: `${title} ${plainText(words).replace(/[^.”]$/, '$&.')} Searched ${effort}.`,
     recording,
   };
 }
 
-async function playScenarios(player: Player, { change, first }: NonNullable<CheckPlan['code']>) {
-  const scripts = [...(first === undefined ? [] : [first]), ...player.data.scenarios];
+async function playScenarios(player: Player, { change }: NonNullable<CheckPlan['code']>) {
+  const scripts = player.data.scenarios;
   for (const script of scripts) {
     const failed = failureOf(await player.play(script, change));
     if (failed !== undefined) return failed;
@@ -119,10 +132,10 @@ async function playScenarios(player: Player, { change, first }: NonNullable<Chec
 
 async function playHistories(
   player: Player,
-  { change, first }: NonNullable<CheckPlan['code']>,
+  { change }: NonNullable<CheckPlan['code']>,
 ): Promise<Outcome> {
   const model = await player.model(change);
-  const histories = Math.min(first ? repairHistoriesMax : historiesMax, model.replay.histories);
+  const histories = Math.min(historiesMax, model.replay.histories);
   // The minimums fit the model's own number of histories. Here, each action must occur once.
   const evidence = { ...model.evidence, operations: 0, effectiveFaults: {} };
   const search = (effort: ReplayOptions): ReplayResult =>
@@ -142,18 +155,23 @@ async function playHistories(
     const remark = notCheckedRemark({ accounts: sumAccounts(result.accounts, notInPage) });
     return { verdict, words: `${passed}; in them, ${remark}.` };
   }
+  return shownFailure(player, failure, change);
+}
+
+/** A failure of the harness in the page's words, with its run. */
+export async function shownFailure(
+  player: Player,
+  failure: Failure,
+  change?: CodeChange,
+): Promise<Outcome> {
   const { events, kind, summary } = failure;
-  const script = {
-    ...variationOf(failure),
-    events,
-    settles: kind !== 'step' && kind !== 'invariant',
-  };
-  return (
-    failureOf(await player.play(script, change)) ?? {
-      verdict: 'violation',
-      words: sentence(summary),
-    }
-  );
+  // Settling adds steps, so it is shown only if the failure needs it.
+  for (const settles of [false, true]) {
+    const script = { ...variationOf(failure), events, settles };
+    const shown = kind !== 'nondeterminism' && failureOf(await player.play(script, change));
+    if (shown) return { ...shown, script };
+  }
+  return { verdict: 'violation', words: sentence(summary) };
 }
 
 function failureOf(play: Play): Outcome | undefined {
@@ -169,7 +187,18 @@ function failureOf(play: Play): Outcome | undefined {
     : { ...failed, recording: recordingOf(runPlayback(play, stops)) };
 }
 
+/** An evaluation error, with what to write if it is one of the usual slips. */
+function withAdvice(message: string): string {
+  const [, names] = /not completely specified: (.*) ha(?:s|ve) no value/.exec(message) ?? [];
+  const [, name] = /reads (\w+)' before it has a value/.exec(message) ?? [];
+  const advice = names
+    ? `Every branch of an action must give each variable its next value. Write ${names.split(',')[0]}' = ..., or /\\ UNCHANGED ${names.includes(',') ? `<<${names}>>` : names}`
+    : name && `To change one entry, write ${name}' = [${name} EXCEPT ![key] = value]`;
+  return [sentence(message), advice].filter(Boolean).join('.\n');
+}
+
 function describeError({ data }: Player, error: unknown): string {
+  if (error instanceof EvaluationError) return withAdvice(error.message);
   if (!(error instanceof DiagnosticError)) return String(error);
   const texts = new Map(data.texts);
   return describeDiagnostics(error.diagnostics, (path) => texts.get(path));

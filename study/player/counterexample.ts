@@ -40,11 +40,13 @@ export function counterexampleOf(data: ProtocolData, spec: Spec, found: Countere
       picture: [],
       previous: [],
       clients: [],
-      lamps: [...new Set([...spec.invariants, violation.name])].map((name) => ({
-        name,
-        words: wordsOfProperty(name, data.properties),
-        isBroken: broken.includes(name),
-      })),
+      lamps: [...new Set([...spec.invariants, violation.name])]
+        .filter((name) => name !== 'Evaluation')
+        .map((name) => ({
+          name,
+          words: wordsOfProperty(name, data.properties),
+          isBroken: broken.includes(name),
+        })),
       verdicts: isLast ? [verdictOf(data, found)] : [],
       planted: [],
     };
@@ -62,7 +64,11 @@ function verdictOf(
 ): Verdict {
   const { kind, name, message, falsehood } = violation;
   if (!/invariant|action|liveness|initial/.test(kind))
-    return { kind: 'invariant', title: `${name}.`, words: [sentence(message)] };
+    return {
+      kind: 'invariant',
+      title: name === 'Evaluation' ? 'The model checker cannot go on from this state.' : `${name}.`,
+      words: [sentence(message)],
+    };
   const verdict = violationOf(name, falsehood, properties);
   if (loop === undefined) return verdict;
   const repeated =

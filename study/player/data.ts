@@ -90,8 +90,7 @@ export interface Bug {
   readonly source: string;
   /** Absent if neither run reaches a harm. */
   readonly harm?: string | undefined;
-  /** `edits` are the same change in the sources. */
-  readonly code?: CodeChange & { readonly edits: readonly Patch[] };
+  readonly code?: CodeChange;
   /** Its whole demonstration, which a README's diagram follows. */
   readonly script?: Script | undefined;
   /** A run that ends in the harm, within `shownStepsMax` visible steps. */
@@ -131,6 +130,8 @@ export interface ProtocolData {
   /** By path: the specification's modules and configurations, the sources, and the files that the README links to. */
   readonly texts: readonly (readonly [path: string, text: string])[];
   readonly configs: readonly ConfigData[];
+  /** For each stage of a lab: the file that the learner edits, and the model or configuration that checks it. */
+  readonly stages?: readonly { readonly file: string; readonly check: string }[];
 }
 
 export interface ConfigData {

@@ -5,7 +5,7 @@ import { show } from '../../harness/tla/values/print.ts';
 import { code, value, type Words } from './words.ts';
 
 /**
- * `phase[TM] = "collecting", but it is "aborted"`. `action`: the requested action, without the
+ * `phase[TM] = "collecting" is false, as phase[TM] is "aborted"`. `action`: the requested action, without the
  * definitions that enclose it.
  */
 export function refusal(falsehood: Falsehood, action: string): Words {
@@ -27,7 +27,9 @@ export function refusal(falsehood: Falsehood, action: string): Words {
   }
   const { left } = falsehood;
   if (left === undefined || left.text === text) return [value(text), ' is false'];
-  return [value(text), ', but it is ', value(show(left.value))];
+  if (text.startsWith('UNCHANGED'))
+    return [value(text), ', but the code changes it to ', value(show(left.value))];
+  return [value(text), ' is false, as ', value(left.text), ' is ', value(show(left.value))];
 }
 
 /** The engine cuts a long argument short. Half a value explains nothing, so it is left out. */

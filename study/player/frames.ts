@@ -4,6 +4,7 @@ import { abstractionOf } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Session } from '../../harness/conformance/mapping/session.ts';
 import type { Widget } from '../../harness/conformance/model/lesson.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
+import { hasSpecification } from '../../harness/conformance/model/no-specification.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import { keyOf } from '../../harness/simulation/key.ts';
 import type { World } from '../../harness/simulation/world.ts';
@@ -19,31 +20,32 @@ import { passageOf } from './passages.ts';
 import type { Drawing, Frame, Pair, Playback } from './playback.ts';
 import type { Play } from './player.ts';
 import { occasionOf, sentenceOf } from './sentences.ts';
-import { stateTables } from './state-tables.ts';
+import { nodeTable, stateTables } from './state-tables.ts';
 import { actionsAt } from './step-actions.ts';
 import { lampsAt, verdictOf } from './verdicts.ts';
 
 /**
  * The steps in which the specification moves, something fails, or a client or the network sees something. The steps
- * before the specification first moves, such as the syncs of a starting node, are left out.
+ * before the specification first moves, such as the syncs of a starting node, are left out. If it never moves, the code's steps count.
  */
 export function keySteps({ run, findings }: Pick<Play, 'run' | 'findings'>): readonly number[] {
   const moves = (index: number): boolean => (run.explained[index]?.kind ?? 'stutter') !== 'stutter';
   const isVisible = ({ event, effects, before }: Applied): boolean =>
-    (isFault(event) && !isUndeliverable(event, before)) ||
+    (isFault(event) && !isUndeliverable({ event, before })) ||
     /^(call|input|restart|heal)$/.test(event.type) ||
     effects.some(({ kind }) => kind === 'send' || kind === 'complete');
   const all = [...run.steps.keys()];
+  if (!all.some(moves))
+    return all.filter((i) => i === all.length - 1 || !isUndeliverable(run.steps[i] as Applied));
   const first = all.find(moves) ?? 0;
   const failing = new Set(findings.map(({ index }) => index));
-  const key = all.filter(
+  return all.filter(
     (i) => failing.has(i) || moves(i) || (i >= first && isVisible(run.steps[i] as Applied)),
   );
-  return key.length === 0 ? all : key;
 }
 
 /** A message to a node that is down is lost in any case. */
-function isUndeliverable(event: Applied['event'], { nodes }: World): boolean {
+function isUndeliverable({ event, before: { nodes } }: Pick<Applied, 'event' | 'before'>): boolean {
   return event.type === 'drop' && nodes.get(event.message.dest)?.up === false;
 }
 
@@ -110,7 +112,9 @@ export function framesOf(
       pairs,
       alone: pairs.length > 0 ? undefined : ran.at(-1),
       changes: changesIn(change(step.before), variables, step),
-      tables: stateTables(change(worldAt(play, since)), [...step.after.nodes.keys()]),
+      ...(hasSpecification(model.replay)
+        ? { tables: stateTables(change(worldAt(play, since)), [...step.after.nodes.keys()]) }
+        : { tables: [nodeTable(worldAt(play, since), step.after)], isCodeOnly: true }),
       picture: pictureAt(stop),
       previous: pictureAt(stop - 1),
       clients: historyOf(step.after, model.lesson, conflict),

@@ -74,6 +74,8 @@ export interface Frame extends View {
   readonly changes: readonly ChangeRow[];
   /** Set for a counterexample, in which no code runs. */
   readonly isSpecificationOnly?: true;
+  /** Set for a model without a specification. */
+  readonly isCodeOnly?: true;
   readonly tables: readonly StateTable[];
   /** The picture at the previous stop. Cells that differ are lit. */
   readonly previous: readonly Drawing[];

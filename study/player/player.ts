@@ -6,6 +6,10 @@
 import { bind, sharedCache } from '../../harness/conformance/mapping/session.ts';
 import { defineModel } from '../../harness/conformance/model/define-model.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
+import {
+  noConfig,
+  noSpecificationFiles,
+} from '../../harness/conformance/model/no-specification.ts';
 import { stepName } from '../../harness/conformance/mutants/automatic/step-limit.ts';
 import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
 import { orThrown } from '../../harness/conformance/run/step-checker.ts';
@@ -33,6 +37,8 @@ export interface Play extends Bound, Observed {
 export interface Player {
   readonly data: ProtocolData;
   model(change?: CodeChange): Promise<Model>;
+  /** The player of another model among the same modules. */
+  withModel(file: string): Player;
   /** Throws DiagnosticError. */
   spec(config: string): LoadedSpec;
   play(script: Script, change?: CodeChange): Promise<Play>;
@@ -76,6 +82,7 @@ export function createPlayer(data: ProtocolData, shared: SharedModules): Player 
   return {
     data,
     model,
+    withModel: (file) => createPlayer({ ...data, model: file }, shared),
     spec,
     async play(script, change) {
       const correct = boundFor(await model(), script, spec);
@@ -103,6 +110,7 @@ export function boundFor(fixed: Model, script: Script, specOf: (config: string) 
 }
 
 function specificationFiles(data: ProtocolData, config: string): SpecificationFiles {
+  if (config === noConfig) return noSpecificationFiles();
   const texts = Object.fromEntries(data.texts.filter(([path]) => /\.(tla|cfg)$/.test(path)));
   const { root = '', path = '' } = data.configs.find(({ name }) => name === config) ?? {};
   return {

@@ -1,4 +1,6 @@
 /** A state of the specification as tables: a row for each variable, and a column for each node. */
+import { showValue } from '../../harness/simulation/describe.ts';
+import type { World } from '../../harness/simulation/world.ts';
 import { show } from '../../harness/tla/values/print.ts';
 import {
   argumentAt,
@@ -62,4 +64,15 @@ function imagesByNode(each: Value, nodes: readonly string[]): Map<string, Value>
     byNode.set(name, image);
   }
   return byNode;
+}
+
+/** The states of the nodes, for a model without a specification. */
+export function nodeTable(before: World, after: World): StateTable {
+  const rows = [...after.nodes.keys()].map((name) => {
+    const [was, text = ''] = [before, after].map(({ nodes }) =>
+      nodes.get(name)?.up ? showValue(nodes.get(name)?.state) : 'down',
+    );
+    return { name, cells: [{ text, isChanged: text !== was }] };
+  });
+  return { columns: [], rows };
 }

@@ -1,6 +1,7 @@
 /** Findings in the page's words, and the properties of a run as lamps. */
 import { type Finding, summaryOf } from '../../harness/conformance/mapping/finding.ts';
 import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
+import { hasSpecification } from '../../harness/conformance/model/no-specification.ts';
 import type { Falsehood, State } from '../../harness/tla/spec.ts';
 import type { PropertyText } from './data.ts';
 import { contradiction } from './false-conjuncts.ts';
@@ -79,7 +80,11 @@ function wordsOf(found: Finding, { lesson }: Play['model']): Words {
     default: {
       // A reader who edits the code needs the whole message of its exception.
       const isOwn = found.kind === 'exception' && found.thrower === 'implementation';
-      const text = isOwn ? summaryOf(found) : readable(summaryOf(found));
+      const text = isOwn
+        ? summaryOf(found)
+            .replace(/^.*ProgramError: (\S+): (the program threw )?/, 'on $1: ')
+            .replace(/ at mutant\/node\.ts\S*|mutant\//g, '')
+        : readable(summaryOf(found));
       return text === undefined ? [] : [`${sentence(text)}.`];
     }
   }
@@ -120,12 +125,13 @@ export function lampsAt(play: Play, index: number, state: State | undefined): re
     ...session.spec.invariants.filter((name) => name !== 'TypeOK'),
     ...broken,
   ]);
+  const allowed = {
+    name: 'Steps allowed',
+    words: `Every step of the code is a step of ${modules.join(', ')}.`,
+    isBroken: has('specification'),
+  };
   return [
-    {
-      name: 'Steps allowed',
-      words: `Every step of the code is a step of ${modules.join(', ')}.`,
-      isBroken: has('specification'),
-    },
+    ...(hasSpecification(model.replay) ? [allowed] : []),
     ...[...invariants].map((name) => ({
       name,
       words: wordsOfProperty(name, data.properties),

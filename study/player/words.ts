@@ -62,3 +62,7 @@ export function slugsOf(names: readonly string[]): readonly string[] {
     slugs.indexOf(slug) === index ? slug : `${slug}-${index + 1}`,
   );
 }
+
+export function plural(count: number, noun: string): string {
+  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+}

@@ -65,7 +65,7 @@ test('--shrink-seconds drops an earlier call of a saved run, and saves it under 
   });
 });
 
-test.each(['check', 'refine', 'study'])('%s is refused, with the reason', async (command) => {
+test.each(['check', 'refine'])('%s is refused, with the reason', async (command) => {
   expect(await own.run(command, 'tally')).toMatchObject({
     status: 64,
     stderr: expect.stringContaining('needs a specification, and the model tally has none'),

@@ -50,7 +50,7 @@ function testLesson(site: Site, page: () => Page): void {
     expect(await textOf(page(), 'main > :not([hidden])')).toMatch(
       /MCTwoPhaseCommit.cfgholds in all [\d,]+ states/,
     );
-    expect(await textOf(page(), '.tabs [aria-current]')).toBe('Reference');
+    expect(await textsOf(page(), '.tabs a')).toEqual(['Lesson', 'Lab', 'Explore', 'Code']);
     await follow(page(), '#view=lesson');
   });
 
@@ -159,7 +159,7 @@ function testStage(page: () => Page): void {
     await follow(page(), '#view=explore');
     await page().click('#why summary');
     await page().waitForSelector('#refusals dl');
-    expect(await textOf(page(), '#refusals')).toMatch(/is false|but it is/);
+    expect(await textOf(page(), '#refusals')).toMatch(/is false/);
     await page().click('#why summary');
   });
 }

@@ -58,7 +58,7 @@ export function siteOf(protocols: readonly string[]) {
       await page.setViewport({ width: 1400, height: 900 });
       await page.setJavaScriptEnabled(hasScripts);
       await page.goto(new URL(address, `${pathToFileURL(folder).href}/`).href);
-      if (hasScripts) await page.waitForSelector('body[data-shows], body:not(:has(.tabs))');
+      if (hasScripts) await page.waitForSelector('body[data-shows], body:not(:has(.tabs, #lab))');
       return page;
     },
   };
@@ -129,7 +129,7 @@ export const blemishesOf = (page: Page) =>
       ...shown('.tla .line').filter((line) => line.offsetHeight > 30),
       ...shown('.widget.error'),
       ...shown('.value').filter(({ textContent }) => /\S … \S/.test(textContent ?? '')),
-      ...shown('.verdict, .harm, .bugs span').filter(({ textContent }) =>
+      ...shown('.verdict, .harm').filter(({ textContent }) =>
         /cannot happen|is not enabled|\[object |\{"[^"]*":|expected '/.test(textContent ?? ''),
       ),
     ].map(({ textContent }) => textContent);

@@ -2,9 +2,10 @@
 import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { selectedProtocols } from '../selected-protocols.ts';
-import { testBugs, testExercises } from './bugs.ts';
+import { testBugs } from './bugs.ts';
 import { testFeatures } from './features.ts';
 import { testFigures } from './figures.ts';
+import { testLabPage } from './lab-page.ts';
 import {
   attributesOf,
   blemishesOf,
@@ -95,10 +96,10 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
 
   test('plays every scenario to its end without a failure', async () => {
     await follow(page, '#view=explore');
-    const scenarios = await attributesOf(page, '#runs optgroup option', 'value');
+    const scenarios = await attributesOf(page, '#runs [value^="#story"]', 'value');
     expect(scenarios.length).toBeGreaterThan(0);
     for (const story of scenarios) {
-      await follow(page, `#story=${story}&step=9999`);
+      await follow(page, `${story}&step=9999`);
       expect([
         story,
         ...(await textsOf(page, '#stage .verdict, #stage .broken, .banner.lost')),
@@ -107,7 +108,6 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
   });
 
   testBugs(site, name, () => page);
-  testExercises(site, name, () => page);
 
   test('opens the same step from a link to a custom run', async () => {
     await follow(page, '#view=explore');
@@ -123,7 +123,7 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
   test('fits a phone in every view', async () => {
     await page.setViewport({ width: 420, height: 900 });
     const bug = `#bug=${site.bugsOf(name)[0]?.slug}`;
-    const views = ['lesson', 'explore', 'bugs', 'exercises', 'reference'];
+    const views = ['lesson', 'explore', 'reference'];
     for (const hash of [bug, ...views.map((view) => `#view=${view}`)]) {
       await follow(page, hash);
       expect([hash, await page.evaluate(() => document.documentElement.scrollWidth)]).toEqual([
@@ -140,4 +140,5 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
 
 describe.skipIf(isSkipped)(`any page${skipNote}`, () => testFeatures(site));
 describe.skipIf(isSkipped)(`a figure${skipNote}`, () => testFigures(site));
+describe.skipIf(isSkipped)(`a lab${skipNote}`, () => testLabPage(site));
 describe.skipIf(isSkipped)(`the site${skipNote}`, () => testWaysIn(site));

@@ -1,10 +1,18 @@
 /** The front page, the search and the pages that are tested by name. site.test.ts runs it. */
-import { statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdtempSync, statSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ideas } from '../../study/page/ideas.ts';
 import { lockstep } from '../cli/command.ts';
-import { attributesOf, follow, type Site, startFigures, textOf, textsOf } from './open-site.ts';
+import {
+  attributesOf,
+  check,
+  follow,
+  type Site,
+  startFigures,
+  textOf,
+  textsOf,
+} from './open-site.ts';
 
 export function testWaysIn(site: Site): void {
   const has = (name: string) => site.protocols.includes(name);
@@ -142,6 +150,19 @@ export function testWaysIn(site: Site): void {
       await page.close();
     },
   );
+
+  test('has a page for a model without a specification', async () => {
+    const folder = mkdtempSync(join(site.folder, 'own-'));
+    await lockstep(['new', 'tally', '--no-spec'], folder);
+    expect(await lockstep(['study', 'tally', '--out', '.'], folder)).toMatchObject({ status: 0 });
+    const page = await site.open(`${basename(folder)}/tally.html#view=explore`);
+    expect(await textsOf(page, '#stage .state th')).toEqual(expect.arrayContaining(['server']));
+    expect(await textOf(page, '#stage .lamps')).not.toMatch(/Steps allowed/);
+    await follow(page, '#view=code');
+    expect(await check(page)).toBe('ok');
+    expect(site.takeErrors()).toEqual([]);
+    await page.close();
+  });
 
   test('builds again only the scripts that are out of date', async () => {
     const [data = '', bugs = ''] = ['js', 'bugs.js'].map((ending) =>

@@ -1,6 +1,8 @@
 /** Resolves the application of a name or symbol: looks it up, checks its arity and applies it. */
+
 import { unreachable } from '../diagnostic.ts';
 import type { Expression, Span } from '../syntax/ast.ts';
+import { commonMistake } from '../syntax/precedence.ts';
 import { strings } from '../values/infinite-set.ts';
 import { booleanSet } from '../values/make.ts';
 import type { Value } from '../values/value.ts';
@@ -51,7 +53,13 @@ const builtinConstants: ReadonlyMap<string, Value> = new Map<string, Value>([
 export function lookUp(name: string, span: Span, context: Context): Entity | undefined {
   const entity = context.scope.find(name);
   if (entity === undefined) {
-    report(context, 'TLA201', `${describeName(name)} is not defined`, span, hintFor(name, context));
+    report(
+      context,
+      'TLA201',
+      `${describeName(name)} is not defined`,
+      span,
+      commonMistake(name) ?? hintFor(name, context),
+    );
     return undefined;
   }
   if ('order' in entity && entity.kind !== 'substitutionEntity' && entity.order > context.order) {

@@ -19,14 +19,15 @@ export function adviceFor(source: Source, unit: Place, at: number): void {
   const next = tokenAt(source.masked, at);
   const found = next !== undefined && next.start < unit.end ? next : undefined;
   const advice =
-    commonMistake(before, found) ??
+    commonMistake(before) ??
+    borrowedOperator(source, found === undefined ? before : [...before, found]) ??
     (found === undefined ? incomplete(before, at) : unexpected(source, before, found));
   source.report('TLA102', advice.at.start, advice.at.end, advice.message, advice.hint);
 }
 
 // The grammar may fail some tokens after the mistake: `A = 1` could still be the definition of an operator named =, and
 // `x != y` begins like the name `x!=`.
-function commonMistake(before: readonly Token[], found: Token | undefined): Advice | undefined {
+function commonMistake(before: readonly Token[]): Advice | undefined {
   const [first, second] = before;
   if (first !== undefined && second?.text === '=') {
     return {
@@ -39,16 +40,28 @@ function commonMistake(before: readonly Token[], found: Token | undefined): Advi
     const hint = `keywords are written in capitals: ${first.text.toUpperCase()}`;
     return { at: first, message: `unexpected ${first.text}`, hint };
   }
-  const all = found === undefined ? before : [...before, found];
-  const bang = all.findLastIndex(
-    (token, i) => token.text === '!' && isAdjacent(token, all[i + 1], '='),
-  );
-  if (bang > 0 && bang >= all.length - 3) {
-    return {
-      at: all[bang] as Token,
-      message: unexpectedly(all, bang),
-      hint: '"not equal" is written # or /=',
-    };
+  return undefined;
+}
+
+const borrowedOperators: readonly (readonly [RegExp, hint: string])[] = [
+  [/^!=/, '"not equal" is written # or /='],
+  [/^==/, '== defines; equality is written ='],
+  [/^[+-]=/, "a new value is written as in x' = x + 1"],
+  [/^'\w+'/, 'a string is written in double quotes'],
+];
+
+/** An operator of another language among the last tokens, in the body of a definition. */
+function borrowedOperator(source: Source, tokens: readonly Token[]): Advice | undefined {
+  const definitions = tokens.some(({ text }) => text === 'LET' || text === 'DEFINE');
+  const first = tokens.findIndex(({ text }) => text === '==');
+  for (let i = Math.max(1, tokens.length - 3); i < tokens.length; i++) {
+    const at = tokens[i] as Token;
+    const line = source.masked.slice(source.lineStart(source.lineOf(at.start)), at.start);
+    const mayDefine = definitions || i === first || /^\s*\w+\s*(\(.*\))?\s*$/.test(line);
+    if (at.text === '==' && mayDefine) continue;
+    const rest = source.masked.slice(at.start, at.start + 80);
+    const [, hint] = borrowedOperators.find(([pattern]) => pattern.test(rest)) ?? [];
+    if (hint !== undefined) return { at, message: unexpectedly(tokens, i), hint };
   }
   return undefined;
 }
@@ -56,10 +69,6 @@ function commonMistake(before: readonly Token[], found: Token | undefined): Advi
 /** Whether an upper-case word is a keyword that begins a declaration. */
 function isKeyword(word: string): boolean {
   return /^(?:VARIABLES?|CONSTANTS?|EXTENDS|ASSUME|THEOREM|INSTANCE|RECURSIVE|LOCAL)$/.test(word);
-}
-
-function isAdjacent(token: Token, next: Token | undefined, text: string): boolean {
-  return next?.text === text && next.start === token.end;
 }
 
 function unexpectedly(tokens: readonly Token[], index: number): string {

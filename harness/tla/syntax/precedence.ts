@@ -109,7 +109,7 @@ function reportConflict(source: Source, left: Pending, right: Pending, same: boo
 }
 
 /** `&&` and `||` bind tighter than comparisons. Users who write them almost always mean `/\` and `\/`. */
-function commonMistake(text: string): string | undefined {
+export function commonMistake(text: string): string | undefined {
   if (text.includes('&&')) return 'and is written /\\';
   return text.includes('||') ? 'or is written \\/' : undefined;
 }

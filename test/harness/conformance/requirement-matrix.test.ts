@@ -26,7 +26,9 @@ import {
   soakModel,
 } from '../../../harness/lockstep.ts';
 import { partsOf, resultOfParts, verifyPart } from '../../../harness/verify.ts';
-import { runChecks } from '../../../study/player/check-edits.ts';
+import { type Report, runChecks } from '../../../study/player/check-edits.ts';
+import { checkLab } from '../../../study/player/check-lab.ts';
+import type { Player } from '../../../study/player/player.ts';
 import { lockstep } from '../../cli/command.ts';
 import {
   add,
@@ -82,6 +84,44 @@ const strategies: Record<Search, Way> = {
   checked: [[...notInRuns, 'timed'], fuzzBy(['fixed', 'checked'])],
 };
 
+const notInRefine = [
+  ...notInRuns,
+  'object',
+  'condition',
+  'timed',
+  'settled',
+  'fairness',
+  'messageChecks',
+  'compaction',
+] as const;
+
+/** `stripped` has the fields that the page's copy of the model lacks. */
+const inPage =
+  (run: (player: Player, report: Report) => Promise<void>, stripped = {}) =>
+  async (model: Model) => {
+    const specs = {
+      [model.refine.config]: await loadFor(project, model.refine.config),
+      [model.replay.config]: await specOf(model),
+    };
+    const player: object = {
+      data: { scenarios: [], stages: [{ file: 'tally.ts' }, { file: 'Tally.tla' }] },
+      withModel: () => player,
+      model: () => ({ ...model, ...stripped }),
+      spec: (config: string) => specs[config],
+      play: () => ({ findings: [] }),
+    };
+    let last: Cell = { remark: '' };
+    await run(player as Player, ({ verdict, words }) => {
+      last = verdict === 'ok' ? { remark: words } : { failed: words };
+    });
+    return last;
+  };
+
+const inLab = (stage: number) =>
+  inPage((player, report) =>
+    checkLab(player, { stage, seed: 1, regressions: [], events: 200, shrinkTriesMax: 0 }, report),
+  );
+
 const ways: Record<string, Way> = {
   replay: [notInReplay, async (model) => cellOf(replay(model, await specOf(model), brief))],
   'replay of a scenario': [
@@ -103,19 +143,7 @@ const ways: Record<string, Way> = {
       return cell(result, result.failures.map(({ name, summary }) => name + summary)[0]);
     },
   ],
-  refine: [
-    [
-      ...notInRuns,
-      'object',
-      'condition',
-      'timed',
-      'settled',
-      'fairness',
-      'messageChecks',
-      'compaction',
-    ],
-    async (model) => cellOf(await refineModel(model, project, unexplained())),
-  ],
+  refine: [notInRefine, async (model) => cellOf(await refineModel(model, project, unexplained()))],
   drive: [
     [...notInRuns, 'timed'],
     async (model) => cellOf(await driveModel(model, project, { walks: 2, ...unexplained() })),
@@ -143,21 +171,13 @@ const ways: Record<string, Way> = {
   ],
   "the study site's editor": [
     notInRuns,
-    async (model) => {
-      const spec = await specOf(model);
-      const player = {
-        data: { scenarios: [] },
-        model: () => ({ ...model, scenarios: [], soak: undefined }),
-        spec: () => spec,
-        play: () => ({ findings: [] }),
-      };
-      let last: Cell = { remark: '' };
-      await runChecks(player as never, { configs: [], code: {} }, ({ verdict, words }) => {
-        last = verdict === 'ok' ? { remark: words } : { failed: words };
-      });
-      return last;
-    },
+    inPage((player, report) => runChecks(player, { configs: [], code: {} }, report), {
+      scenarios: [],
+      soak: undefined,
+    }),
   ],
+  "a lab's code": [notInReplay, inLab(0)],
+  "a lab's action": [notInRefine, inLab(1)],
 };
 
 describe.each(Object.entries(ways))('%s', (_, [leavesOut, run]) => {

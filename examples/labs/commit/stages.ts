@@ -1,0 +1,91 @@
+/** The stages of two-phase commit. */
+import {
+  call,
+  clusterInvariant,
+  freeClients,
+  openOperations,
+  stepProperty,
+  type World,
+} from 'lockstep/model';
+import { actionStage, codeStages, crashes, protocolOf } from '../lab.ts';
+import { Coordinator, Participant } from './commit.ts';
+import type { Database } from './database.ts';
+import { Coordinator as Solved } from './solution.ts';
+
+const databases = ['db1', 'db2'];
+const roles = { coordinator: Coordinator, db1: Participant, db2: Participant };
+const isFinal = (status: unknown): boolean => status === 'committed' || status === 'aborted';
+
+const statusesIn = ({ nodes }: World): readonly string[] =>
+  databases.map((name) => (nodes.get(name)!.records.at(-1) as Database).status);
+
+const answersIn = ({ history }: World): readonly unknown[] =>
+  history.flatMap(({ outcome }) => (outcome?.type === 'ok' ? [outcome.output] : []));
+
+function settled(world: World): true | string {
+  const statuses = statusesIn(world);
+  if (world.history.length === 0) return true;
+  if (openOperations(world).length > 0) return 'the call is never answered';
+  if (statuses.includes('prepared'))
+    return `${databases[statuses.indexOf('prepared')]} stays prepared for ever`;
+  const behind = databases.find((_, index) => statuses[index] !== 'committed');
+  if (behind === undefined) return true;
+  if ([...statuses, ...answersIn(world)].includes('committed')) return `${behind} never commits`;
+  const hasCrashed = [...world.nodes.values()].some((node) => node.crashes > 0);
+  return hasCrashed || 'the transaction has not committed, although no node has crashed';
+}
+
+const invariants = [
+  clusterInvariant(
+    'the databases and the answer agree on commit or abort',
+    (_, world) => new Set([...statusesIn(world), ...answersIn(world)].filter(isFinal)).size <= 1,
+  ),
+  clusterInvariant(
+    'no database prepares or commits before the call',
+    (_, world) =>
+      world.history.length > 0 || statusesIn(world).every((each) => /working|aborted/.test(each)),
+  ),
+];
+
+export const stages = [
+  ...codeStages(
+    {
+      name: 'lab-commit',
+      replay: {
+        protocol: protocolOf(roles, ['coordinator']),
+        workload: (world) => freeClients(world, 1).map((node) => call(node, { type: 'commit' })),
+        faults: [],
+        eventsMax: 25,
+        settled,
+      },
+      invariants,
+      stepProperties: [
+        stepProperty<Database>(
+          'a commit or an abort is final',
+          ({ node }) => databases.includes(node),
+          ({ before, after }) => !isFinal(before.status) || before.status === after.status,
+        ),
+      ],
+      condition: {
+        name: "the answer is 'committed' or 'aborted'",
+        judge: ({ world }) => answersIn(world).every(isFinal),
+      },
+    },
+    [
+      { faults: ['crash'], crashable: databases },
+      { faults: ['duplication', 'reordering'] },
+      { faults: ['loss'] },
+      { faults: crashes.slice(1), crashable: Object.keys(roles) },
+    ],
+  ),
+  actionStage({
+    module: 'Commit',
+    node: 'coordinator',
+    Role: class extends Solved {
+      override phase = 'Prepare';
+    },
+    messages: () => databases.flatMap((source) => ['Yes', 'No'].map((type) => ({ type, source }))),
+    variables: ({ phase, heard }: Solved) => ({ phase, heard }),
+    action: ({ type, source }) => [type, source],
+  }),
+];

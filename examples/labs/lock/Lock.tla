@@ -1,0 +1,29 @@
+---- MODULE Lock ----
+\* The lock service. Each action is its part in a client's step.
+EXTENDS Naturals, Sequences
+CONSTANTS Client, None
+
+VARIABLES
+  owner,  \* the client that has the lock, or None
+  queue   \* a sequence of clients, for stage 2
+
+Init == owner = None /\ queue = <<>>
+
+\* Client c asks for the lock, and begins to wait.
+Request(c) ==
+  /\ UNCHANGED <<owner, queue>>
+
+\* The waiting client c gets the lock.
+Grant(c) ==
+  /\ owner' = c
+  /\ UNCHANGED queue
+
+\* Client c gives the lock back.
+Release(c) ==
+  /\ owner' = None
+  /\ UNCHANGED queue
+
+\* From stage 3: the holder c has been silent for too long.
+Expire(c) ==
+  /\ UNCHANGED <<owner, queue>>
+====

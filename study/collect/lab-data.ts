@@ -1,0 +1,30 @@
+/** The data of a lab's page. */
+import { transpile } from '../../harness/conformance/mutants/transpile.ts';
+import type { LabFolder } from '../../scripts/new/lab-files.ts';
+import type { ProtocolData } from '../player/data.ts';
+import { readmeParts } from './readme-parts.ts';
+
+export async function collectLab({ name, files, stages }: LabFolder): Promise<ProtocolData> {
+  const ending = (pattern: RegExp) => [...files].filter(([file]) => pattern.test(file));
+  const compiled = ending(/\.ts$/).map(
+    async ([file, text]) => [file, await transpile(file, text)] as const,
+  );
+  return {
+    name,
+    stages,
+    texts: ending(/\.(ts|tla|cfg)$/),
+    configs: ending(/\.cfg$/).map(([path]) => ({
+      name: path,
+      path,
+      root: path.replace(/\d*\.cfg$/, '.tla'),
+    })),
+    modules: await Promise.all(compiled),
+    properties: readmeParts(files.get('README.md'), name).properties,
+    functions: [],
+    scenarios: [],
+    actors: [],
+    phases: [],
+    variables: [],
+    model: '',
+  };
+}

@@ -112,8 +112,17 @@ export function checkWrapOptions(options: WrapOptions): void {
     throw new TypeError('isBlocked needs real: true');
 }
 
+const isVariable = (value: unknown): boolean => /^(string|number|undefined)$/.test(typeof value);
+
 export function checkHostOptions(options: HostOptions, isHost: (value: unknown) => boolean): void {
-  checkOptions(options, { faults: someOf(allHostFaults), diskOf: ['a host of this run', isHost] });
+  checkOptions(options, {
+    faults: someOf(allHostFaults),
+    diskOf: ['a host of this run', isHost],
+    env: ['an object', (value) => isObject(value) && !Array.isArray(value)],
+  });
+  // The message leaves the values out, because they may be passwords.
+  for (const [name, value] of Object.entries(options.env ?? {}))
+    if (!isVariable(value)) throw new TypeError(`env.${name} must be a string or a number`);
 }
 
 export function checkDatabaseOptions(url: string, options: DatabaseOptions | undefined): void {

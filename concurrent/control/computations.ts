@@ -16,6 +16,8 @@ import {
 
 interface Context {
   isUnderTest(): boolean;
+  /** Whether the running code belongs to a host that runs a file. */
+  isInProgram(): boolean;
   outside<T>(body: () => T): T;
   /** The turn lasts until the promise has resolved. The functions that it yields are called in the order of the requests. */
   extendTurn(work: Promise<() => void>): void;
@@ -32,10 +34,9 @@ export const derivationSubstitutes: Readonly<Record<string, AnyFunction>> = Obje
   ]),
 );
 
-function interceptWebCrypto({ isUnderTest, outside, extendTurn }: Context): (() => void)[] {
-  const prototype = Object.getPrototypeOf(crypto.webcrypto.subtle);
-  return methodsOf(prototype).map((key) =>
-    around(prototype, key, (original) => {
+function interceptPromises({ isUnderTest, outside, extendTurn }: Context, owner: object, keys = methodsOf(owner)): (() => void)[] {
+  return keys.map((key) =>
+    around(owner, key, (original) => {
       if (!isUnderTest()) return original();
       const result = outside(original) as Promise<unknown>;
       return new Promise((resolve) => {
@@ -118,5 +119,7 @@ function interceptBcrypt({ isUnderTest }: Context): () => void {
 
 /** Returns the functions that undo it. */
 export function interceptComputations(context: Context): readonly (() => void)[] {
-  return [...interceptWebCrypto(context), ...interceptZlib(context), interceptBcrypt(context)];
+  return [...interceptPromises(context, Object.getPrototypeOf(crypto.webcrypto.subtle)),
+    // Elsewhere the caller may be a module loader, which cannot wait for a virtual timer.
+    ...interceptPromises({ ...context, isUnderTest: context.isInProgram }, Reflect.get(globalThis, 'WebAssembly') ?? {}, ['compile', 'instantiate']), ...interceptZlib(context), interceptBcrypt(context)];
 }

@@ -20,6 +20,8 @@ const importMillisMax = 30_000;
 export interface Life {
   readonly isAlive: boolean;
   readonly onCrash: Set<() => void>;
+  /** Offers an uncaught error to the process's own handlers, and returns whether they took it. */
+  readonly handle?: ((kind: string, error: unknown, promise?: unknown) => boolean) | undefined;
 }
 
 /** The call on whose behalf code runs. */
@@ -71,6 +73,7 @@ export class Control {
     }
     const context = {
       isUnderTest: () => this.owner !== undefined,
+      isInProgram: () => this.owner?.process?.handle !== undefined,
       outside: this.outside.bind(this),
     };
     this.#restorers.push(
@@ -101,6 +104,15 @@ export class Control {
 
   outside<T>(body: () => T): T {
     return this.#owners.run(undefined, body);
+  }
+
+  /** Calls back the running process. Further up the stack, it is no longer known whose handlers an error belongs to. */
+  callBack(body: () => unknown): void {
+    try {
+      body();
+    } catch (error) {
+      if (!this.owner?.process?.handle?.('uncaught exception', error)) throw error;
+    }
   }
 
   beginRun(seed: number, listener: Listener): void {
@@ -202,6 +214,13 @@ export class Control {
       const isVirtual = name.startsWith('clear')
         ? this.time.isVirtual(args[0])
         : this.owner !== undefined;
+      if (name.startsWith('set') && this.owner?.process?.handle && typeof args[0] === 'function')
+        return (callback, ...rest) => {
+          const guarded = (...given: unknown[]) =>
+            this.callBack(() => callback.apply(timer, given));
+          const timer: unknown = substitutes[name]!(guarded, ...rest);
+          return timer;
+        };
       return isVirtual ? (substitutes[name] ?? this.lookupIo?.(name, args)) : undefined;
     };
   }
@@ -210,8 +229,9 @@ export class Control {
   #catch(event: string, kind: string): () => void {
     const emitter: NodeJS.EventEmitter = realProcess;
     const others = emitter.rawListeners(event) as (() => void)[];
-    const listener = (error: unknown) => {
-      this.#listener?.onUncaught(kind, error);
+    const listener = (error: unknown, promise: unknown) => {
+      if (!this.owner?.process?.handle?.(kind, error, promise))
+        this.#listener?.onUncaught(kind, error);
       // After an exception Node needs one more immediate to resume its queues. The one that it sets itself is virtual.
       this.outside(() => this.#setImmediate(() => {}));
     };

@@ -14,6 +14,10 @@ import { runInThisContext } from 'node:vm';
 /** Jest gives each test file a copy of `process`, which receives no events and loads modules through Jest. */
 export const realProcess: NodeJS.Process = runInThisContext('process');
 
+/** Node's own, whatever the test runner mocks. */
+export const nodeModule = realProcess.getBuiltinModule('node:module');
+export const nodeRequire: NodeJS.Require = nodeModule.createRequire(import.meta.url);
+
 // biome-ignore lint/suspicious/noExplicitAny: it stands for functions of many signatures.
 export type AnyFunction = (...args: any[]) => unknown;
 
@@ -44,7 +48,7 @@ export function methodsOf(owner: object): readonly string[] {
 
 /** The exports of the CommonJS modules and addons whose paths match. */
 export function loadedModules(paths: RegExp): readonly object[] {
-  const { cache } = realProcess.getBuiltinModule('node:module').createRequire(import.meta.url);
+  const { cache } = nodeRequire;
   return Object.keys(cache)
     .filter((path) => paths.test(path))
     .map((path) => cache[path]!.exports);
@@ -158,7 +162,7 @@ export function interceptGlobals(): () => void {
   );
   restorers.push(...interceptDate());
   // Named imports, such as `import { setTimeout } from 'node:timers/promises'`, change only after this call.
-  const { syncBuiltinESMExports } = realProcess.getBuiltinModule('node:module');
+  const { syncBuiltinESMExports } = nodeModule;
   syncBuiltinESMExports();
   return () => {
     for (const restore of restorers.toReversed()) restore();

@@ -1,6 +1,13 @@
 /** Finds the line of the code under test in a stack trace. It reads the text of the trace, so source maps apply. */
+import { isAbsolute } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
 const framesMax = 40;
+
+/** Marks the files that a host has loaded, to which a test runner's source maps do not apply. */
+export const hostSuffix = '?host';
+/** For those of them whose lines a compiler has moved: the line of the source. */
+export const movedLines = new Map<string, ((line: number) => number) | undefined>();
 
 /** The frames of the current stack, innermost first. */
 export function stackFrames(): readonly string[] {
@@ -11,11 +18,20 @@ export function stackFrames(): readonly string[] {
   return stack.split('\n').slice(1);
 }
 
-function locationOf(frame: string): { path: string; line: string } | undefined {
-  const [, path, line] = /^\s*at (?:async )?(?:.*? \()?(.*):(\d+):\d+\)?$/.exec(frame) ?? [];
-  return path && line
-    ? { path: path.replace(/^file:\/\/|\?.*/g, '').replaceAll('\\', '/'), line }
-    : undefined;
+function locationOf(frame: string): { file: string; path: string; line: number } | undefined {
+  const [, file, at] = /^\s*at (?:async )?(?:.*? \()?(.*):(\d+):\d+\)?$/.exec(frame) ?? [];
+  if (!file) return undefined;
+  const path = file.replace(/^file:\/\/|\?.*/g, '').replaceAll('\\', '/');
+  const moved = file.endsWith(hostSuffix) ? movedLines.get(path) : undefined;
+  return { file, path, line: moved?.(Number(at)) ?? Number(at) };
+}
+
+/** The file whose code has called Lockstep. */
+export function callingFile(): string | undefined {
+  return withoutOwn(stackFrames())
+    .flatMap((frame) => locationOf(frame) ?? [])
+    .map(({ file, path }) => (file.startsWith('file:') ? fileURLToPath(file) : path))
+    .find(isAbsolute);
 }
 
 /** The folder of this entry, or the file if it is bundled. */

@@ -4,20 +4,12 @@ import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
 import type { Control } from '../control/control.ts';
-import {
-  type AnyFunction,
-  around,
-  aroundValue,
-  methodsOf,
-  realProcess,
-} from '../control/globals.ts';
-import { uncaught } from '../finding.ts';
+import { type AnyFunction, around, methodsOf, realProcess } from '../control/globals.ts';
 import { datagramSocket } from './datagrams.ts';
 import { simulatedFetch } from './fetch.ts';
 import { fileOf, fileSubstitute, isDevice, isWrite } from './files.ts';
 import { isLoopback, type Network } from './network.ts';
 import type { Sockets } from './sockets.ts';
-import { systemError } from './system-error.ts';
 import type { World } from './world.ts';
 
 export interface Simulation {
@@ -76,22 +68,6 @@ function holdLog({ parts }: World, [descriptor, data, ...rest]: readonly unknown
   return length;
 }
 
-/** Above the pids of Linux, so that no real process is meant. */
-const firstPid = 5_000_000;
-
-function pidOf(world: World | undefined): number | undefined {
-  const at = world?.processes.indexOf(world.process) ?? -1;
-  return at < 0 ? undefined : firstPid + at;
-}
-
-/** Signal 0 asks whether a process exists, as the reader of a pid file does. */
-function signalHost(world: World, pid: number, signal: unknown): boolean {
-  if (!world.processes[pid - firstPid]?.isAlive) throw systemError('kill', 'ESRCH');
-  if (signal !== 0) throw world.refuse('A signal to a host', "Use its inject('crash').");
-  return true;
-}
-
-const processEvents = /^(SIG|exit$|beforeExit$|uncaughtException$|unhandledRejection$)/;
 const nativeWrites =
   /^(writeFile|mkd|rename|unlink|rm|copyFile|cpSync|(sym)?link|l?ch(mod|own)|l?utimes)/;
 
@@ -161,21 +137,6 @@ export function divertMethods(
         return original();
       },
     ),
-    // A simulated process gets no signals, and its listeners must not outlive it.
-    ...['on', 'addListener', 'prependListener'].map((key) =>
-      divert(process, key, (_, self, [event], original) =>
-        processEvents.test(String(event)) ? self : original(),
-      ),
-    ),
-    aroundValue(process, 'pid', () => control.owner && pidOf(current()?.world)),
-    divert(process, 'kill', ({ world }, _, [pid, signal], original) =>
-      Number(pid) >= firstPid ? signalHost(world, Number(pid), signal) : original(),
-    ),
-    divert(process, 'exit', ({ world }, _, [code = 0]) => {
-      const error = new Error(`${world.process.machine.name} called process.exit(${code})`);
-      world.parts.recording.fail(uncaught('exit', error));
-      throw error;
-    }),
     ...methodsOf(native).map((key) =>
       divert(native, key, ({ world }, _, args, original) => {
         if (!bypassesDisk(world, key, args) || control.isLoaderRunning()) return original();

@@ -5,13 +5,14 @@ import { noCall } from '../control/control.ts';
 import { causesOf, errorText } from '../data.ts';
 import { uncaught } from '../finding.ts';
 import type { HostFault } from '../options.ts';
+import { mistakes } from '../run/clients.ts';
 import type { Event } from '../run/events.ts';
 import { faultName } from '../run/recording.ts';
 import type { Connection } from './connection.ts';
 import { type HostProcesses, hostDown } from './host.ts';
 import type { Network } from './network.ts';
 import type { Sockets } from './sockets.ts';
-import { excerpt, type Machine, type World } from './world.ts';
+import { excerpt, type Machine, type Process, type World } from './world.ts';
 
 export interface Target {
   readonly machine: Machine;
@@ -24,6 +25,8 @@ const connectionErrors = new RegExp(`ECONNRESET|ECONNREFUSED|EPIPE|UND_ERR_SOCKE
 /** A programming error may mention a variable of that name. */
 const timeouts = /^(?!\S* (Type|Reference|Range|Syntax)Error).*time(d ?)?out/is;
 
+const restartMillis = [100, 1000, 10_000, 60_000, 300_000];
+
 export class Faults {
   readonly targets: Target[] = [];
   readonly #world: World;
@@ -31,6 +34,9 @@ export class Faults {
   readonly #sockets: Sockets;
   /** The targets whose recovery the scheduler has been offered. */
   readonly #recovering = new Set<Target>();
+  readonly #signalled = new Set<Process>();
+  /** How often each host has exited with a failure since the last fault. */
+  readonly #exits = new Map<Target, number>();
   #hasInjected = false;
 
   constructor(world: World, network: Network, sockets: Sockets) {
@@ -46,8 +52,9 @@ export class Faults {
 
   /** The name of a host that has yet to recover. */
   get unrecovered(): string | undefined {
-    return this.targets.find((one) => this.#recovering.has(one) || one.host?.isStarting)?.machine
-      .name;
+    return this.targets.find(
+      (one) => this.#recovering.has(one) || one.host?.isStarting || one.host?.willRestart,
+    )?.machine.name;
   }
 
   /** The faults that would have an effect now. */
@@ -77,6 +84,7 @@ export class Faults {
   inject(target: Target, fault: HostFault): readonly Target[] {
     const { machine } = target;
     this.#hasInjected = true;
+    this.#exits.clear();
     this.#world.parts.recording.hasRace = true;
     this.#world.parts.recording.tried.add(faultName(machine.name, fault));
     this.#note(target, `FAULT: ${fault}`);
@@ -84,10 +92,7 @@ export class Faults {
       this.#network.isolate(machine);
       return [target];
     }
-    const connections = this.#connectionsOf(machine);
-    for (const { ends, calls } of connections)
-      for (const call of [ends.client!.owner.call, ...calls])
-        this.#world.requests.faultedCalls.add(call);
+    const connections = this.#strike(machine);
     if (fault === 'disconnect') {
       for (const connection of connections) connection.break();
       return [];
@@ -109,6 +114,57 @@ export class Faults {
     return struck;
   }
 
+  /** A service that shuts down refuses connections, as one that has crashed does. */
+  onSignal(process: Process): void {
+    this.#hasInjected = true;
+    this.#signalled.add(process);
+  }
+
+  /** Ends a process that has exited or was killed. */
+  stop({ machine }: Process): Target {
+    const target = this.targets.find((one) => one.machine === machine)!;
+    this.#strike(machine);
+    target.host!.crash();
+    return target;
+  }
+
+  /** A service may give up after a fault or a delay, and a supervisor then restarts it. Any other failure is a violation. */
+  onExit(process: Process): void {
+    const { recording } = this.#world.parts;
+    const { exit, handled } = process;
+    if (!process.isAlive) return;
+    const isMistake =
+      handled && mistakes.test(errorText(handled.error)) && !this.explains(handled.error);
+    const isExcused = (this.#hasInjected || recording.hasDelayed) && !isMistake;
+    if (!isExcused && (handled || !exit!.isSuccess))
+      recording.fail(handled?.finding ?? uncaught('exit', exit!.error));
+    const target = this.stop(process);
+    if (!isExcused || exit!.isSuccess || this.#signalled.has(process)) return;
+    recording.remarks.push(`After a fault or a delay, ${exit!.error.message} and was restarted.`);
+    if (!this.#backOff(target))
+      recording.fail(handled?.finding ?? uncaught('repeated exit', exit!.error));
+  }
+
+  /** Restarts a host after a growing delay, in which a stale lock can expire. Returns false if it has failed too often. */
+  #backOff(target: Target): boolean {
+    const isOutage = this.targets.some(
+      (one) =>
+        this.#network.isIsolated(one.machine) ||
+        (one !== target && this.#world.crashed.has(one.machine) && !this.#exits.has(one)),
+    );
+    const exits = isOutage ? 0 : (this.#exits.get(target) ?? 0);
+    if (exits === restartMillis.length) return false;
+    this.#exits.set(target, exits + 1);
+    target.host!.willRestart = true;
+    this.#world.parts.control.enter(noCall, () =>
+      setTimeout(
+        () => target.host!.willRestart && this.#offerRecovery(target),
+        restartMillis[exits],
+      ),
+    );
+    return true;
+  }
+
   async recover(target: Target): Promise<void> {
     const { machine, host } = target;
     if (this.#network.isIsolated(machine)) {
@@ -127,6 +183,15 @@ export class Faults {
       host.crash();
       this.#offerRecovery(target);
     });
+  }
+
+  /** Returns the machine's connections. The calls that use them may now fail. */
+  #strike(machine: Machine): readonly Connection[] {
+    const connections = this.#connectionsOf(machine);
+    for (const { ends, calls } of connections)
+      for (const call of [ends.client!.owner.call, ...calls])
+        this.#world.requests.faultedCalls.add(call);
+    return connections;
   }
 
   #isPossible({ machine, host }: Target, fault: HostFault): boolean {

@@ -39,9 +39,10 @@ export class HostProcesses<T> {
     this.#world.processes.push(process);
     this.willRestart = false;
     this.#world.onEnd.push(() => Object.assign(process, { isAlive: false }));
-    const app = await this.#world.parts.control.enter(noCall, () =>
-      this.#enter(process, this.#main),
-    );
+    const app = await this.#world.parts.control
+      .enter(noCall, () => this.#enter(process, this.#main))
+      // A script, such as a migration, may end before it has started anything.
+      .catch((error) => (process.exit?.isSuccess ? (undefined as T) : Promise.reject(error)));
     if (process.isAlive) {
       this.#started = { app };
       this.#world.crashed.delete(this.#machine);
@@ -75,7 +76,7 @@ export class HostProcesses<T> {
   #enter<R>(process: Process, body: () => R | PromiseLike<R>): Promise<R> {
     const { control } = this.#world.parts;
     return new Promise((resolve, reject) => {
-      const onCrash = (): void => reject(this.#error('crashed'));
+      const onCrash = (): void => reject(this.#error(process.exit ? 'exited' : 'crashed'));
       process.onCrash.add(onCrash);
       control
         .enter({ ...(control.owner ?? noCall), process }, async () => body())

@@ -15,15 +15,20 @@ import { Disk } from './disk.ts';
 import { divertMethods, ioSubstitute, type Simulation } from './diversions.ts';
 import { Faults } from './faults.ts';
 import { HostProcesses } from './host.ts';
+import { Programs } from './modules/programs.ts';
 import { isLoopback, Network } from './network.ts';
+import { divertProcess, setUpProcess } from './process-object.ts';
 import { Sockets } from './sockets.ts';
 import { divertUndici } from './undici.ts';
 import { World } from './world.ts';
 
+type Main<T> = string | URL | (() => T | PromiseLike<T>);
+
 /** What the runs of one check share. */
 interface Shared {
   hasUndici?: boolean;
-  current: Simulation | undefined;
+  programs?: Programs;
+  current: Services | undefined;
   readonly servers: Map<string, { readonly server: Server; readonly ownership: Ownership }>;
 }
 
@@ -36,7 +41,13 @@ function sharedBy(control: Control): Shared {
   if (checks.has(control)) return checks.get(control)!;
   const shared: Shared = { current: undefined, servers: new Map() };
   checks.set(control, shared);
-  control.lookupIo = (name, args) => shared.current && ioSubstitute(shared.current, name, args);
+  control.lookupIo = (name, args) => {
+    const { exit, isAlive } = shared.current?.world.process ?? {};
+    // A `catch` or `finally` around `process.exit` must have no effect.
+    if (exit !== undefined && !isAlive) throw exit.error;
+    return shared.current && ioSubstitute(shared.current, name, args);
+  };
+  control.onRelease(...divertProcess(control, () => shared.current));
   control.onRelease(...divertMethods(control, () => shared.current));
   return shared;
 }
@@ -70,17 +81,18 @@ export class Services implements Simulation {
     requests.isExplained = (error) => this.faults.explains(error);
   }
 
-  async host<T>(
-    name: string,
-    main: () => T | PromiseLike<T>,
-    options: HostOptions = {},
-  ): Promise<Host<T>> {
-    if (typeof name !== 'string' || typeof main !== 'function')
-      throw new TypeError('env.host takes a name, and then a function that starts the host');
+  async host<T>(name: string, main: Main<T>, options: HostOptions = {}): Promise<Host<T>> {
+    if (
+      typeof name !== 'string' ||
+      !(/^(function|string)$/.test(typeof main) || 'href' in Object(main))
+    )
+      throw new TypeError(
+        'env.host takes a name, and then a file or a function that starts the host',
+      );
     checkHostOptions(options, (other) => this.#disks.has(other));
     const disk = this.#disks.get(options.diskOf) ?? new Disk(this.#random);
     const machine = this.network.add({ name, disk });
-    const processes = new HostProcesses(this.world, machine, main);
+    const processes = new HostProcesses(this.world, machine, this.#starter(main, options));
     const target = { machine, host: processes, faults: options.faults ?? [] };
     const host: Host<T> = {
       get app() {
@@ -97,6 +109,18 @@ export class Services implements Simulation {
     this.#disks.set(host, disk);
     await processes.start();
     return host;
+  }
+
+  #starter<T>(main: Main<T>, { env }: HostOptions): () => T | PromiseLike<T> {
+    const { world } = this;
+    const prepared = (start: () => unknown, file?: string) => () => {
+      setUpProcess(world, env, file);
+      return start() as T;
+    };
+    if (typeof main === 'function') return prepared(main);
+    this.#shared.programs ??= new Programs(world.parts.control);
+    const file = this.#shared.programs.find(main);
+    return prepared(this.#shared.programs.main(world, file, this.#disks.size), file);
   }
 
   async database(url: string, options: DatabaseOptions): Promise<void> {

@@ -1,8 +1,9 @@
 /** What the simulated network, disks and databases of one run share: who is running, steps, and rows of the report. */
 import { AsyncResource } from 'node:async_hooks';
+import { EventEmitter } from 'node:events';
 import type { Life, Owner } from '../control/control.ts';
 import { sourceLine, stackFrames } from '../control/source-line.ts';
-import { unknown } from '../finding.ts';
+import { type Finding, unknown } from '../finding.ts';
 import type { Requests, RunParts } from '../run/requests.ts';
 import type { Disk } from './disk.ts';
 
@@ -19,6 +20,15 @@ export class Process implements Life {
   isAlive = true;
   readonly onCrash = new Set<() => void>();
   readonly machine: Machine;
+  /** Its listeners on `process`, and the properties of `process` for which it has its own value. */
+  readonly events = new EventEmitter();
+  readonly properties: Record<string, unknown> = {};
+  /** Only a process that runs a file has one. */
+  handle: Life['handle'];
+  /** The last error that its handlers took. */
+  handled: { readonly error: unknown; readonly finding: Finding } | undefined;
+  /** Set by `process.exit`, which throws the error. */
+  exit: { readonly error: Error; readonly isSuccess: boolean } | undefined;
   readonly #own = new Map<object, unknown>();
 
   constructor(machine: Machine) {
@@ -76,7 +86,7 @@ export class World {
   bind(origin: Origin): Enter {
     const context = this.parts.control.enter(origin, () => new AsyncResource('Simulated'));
     return (body) => {
-      if (origin.process.isAlive) context.runInAsyncScope(body);
+      if (origin.process.isAlive) context.runInAsyncScope(() => this.parts.control.callBack(body));
     };
   }
 

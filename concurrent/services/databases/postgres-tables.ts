@@ -11,6 +11,7 @@ interface Table {
   readonly estimate: number;
 }
 
+const deferLock = "hashtext('lockstep_sequences')";
 /** Counting stops here, so that a wrong URL does not scan a large database. */
 const countedRowsMax = 1_000_000;
 /** The tables in which migration tools list what they have applied. */
@@ -61,8 +62,30 @@ export async function readTables(admin: Client): Promise<Tables> {
   );
 }
 
-/** Returns the statements that undo it. */
-export async function markSequences(admin: Client): Promise<string> {
+/**
+ * A second connection sends the statements at once, and they wait for a lock of the first. So the server also executes them
+ * if this process is killed. Returns a function that lets them run.
+ */
+async function defer(
+  admin: Client,
+  second: Client,
+  statements: string,
+): Promise<() => Promise<unknown>> {
+  const { rows } = await admin.query(
+    `select id, pg_advisory_lock(${deferLock}, id) from pg_backend_pid() id`,
+  );
+  const lock = `${deferLock}, ${rows[0].id}`;
+  await second.connect();
+  await second.query(`set default_transaction_isolation = 'read committed';
+    select set_config(name, '0', false) from pg_settings where name ~ '^((lock|statement|transaction)_timeout|client_connection_check_interval)$'`);
+  const block = `begin perform pg_advisory_xact_lock(${lock}); ${statements} end`;
+  const done = second.query(`do ${second.escapeLiteral(block)}`).finally(() => second.end());
+  done.catch(() => {});
+  return () => admin.query(`select pg_advisory_unlock(${lock})`).then(() => done);
+}
+
+/** Returns a function that undoes it. `second` is not yet connected. */
+export async function markSequences(admin: Client, second: Client): Promise<() => unknown> {
   const { rows } = await admin.query(`
     select name, quote_literal(name) as literal from pg_sequences, format('%I.%I', schemaname, sequencename) name
     where schemaname <> '${schema}' and ${sequenceMark} between min_value and max_value`);
@@ -73,8 +96,10 @@ export async function markSequences(admin: Client): Promise<string> {
     const [{ value, called, allowed }] = (await admin.query(query)).rows;
     if (!allowed) throw new Refusal(`'serial' needs the privilege to update the sequence ${name}.`);
     mark += `select setval(${literal}, ${sequenceMark});`;
-    undo += `select setval(to_regclass(${literal}), ${value}, ${called});`;
+    undo += `perform setval(to_regclass(${literal}), ${value}, ${called});`;
   }
+  if (mark === '') return () => {};
+  const unmark = await defer(admin, second, undo);
   await admin.query(mark);
-  return undo;
+  return unmark;
 }

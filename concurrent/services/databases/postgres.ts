@@ -1,20 +1,19 @@
 /** A real PostgreSQL server. A connection of Lockstep's own resets the data, and asks which statements wait for locks. */
 import type { Client } from 'pg';
-import { realProcess } from '../../control/globals.ts';
+import { nodeRequire } from '../../control/globals.ts';
 import { PostgresClock } from './postgres-clock.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
 import { countRows, markSequences, readTables } from './postgres-tables.ts';
 import type { RunContext, Server, Session } from './server.ts';
 
-/** `pg` is an optional peer dependency. Node's own `require` loads it, whatever the test runner mocks. */
+/** `pg` is an optional peer dependency. */
 function clientFor(url: string): Client {
-  const require = realProcess.getBuiltinModule('node:module').createRequire(import.meta.url);
   try {
-    require.resolve('pg');
+    nodeRequire.resolve('pg');
   } catch {
     throw new Error('env.database needs the package pg for PostgreSQL: npm install --save-dev pg');
   }
-  return new (require('pg').Client)({ connectionString: url });
+  return new (nodeRequire('pg').Client)({ connectionString: url }).on('error', () => {});
 }
 
 /** Whether each waiter leads to a session of the run that is idle. The server itself ends a cycle, as a deadlock. */
@@ -71,7 +70,7 @@ const connectionsQuery = `select client_port from pg_stat_activity where datname
   and coalesce(backend_type, 'client backend') = 'client backend'`;
 
 export function openPostgres(url: string): Server {
-  const admin = clientFor(url).on('error', () => {});
+  const admin = clientFor(url);
   const { host, port, database = '' } = admin;
   const address = host.startsWith('/')
     ? { host: 'localhost', port: `${host}/.s.PGSQL.${port}` }
@@ -90,8 +89,8 @@ export function openPostgres(url: string): Server {
   });
   const sessions: PostgresSession[] = [];
   let run: RunContext;
-  const undo: string[] = [];
-  const unmark = async (): Promise<unknown> => undo.length > 0 && admin.query(undo.pop()!);
+  const undo: (() => unknown)[] = [];
+  const unmark = async (): Promise<unknown> => undo.pop()?.();
   return {
     name: 'postgres',
     address,
@@ -122,7 +121,7 @@ export function openPostgres(url: string): Server {
     areBlocked: (busy) => areBlocked(admin, sessions, busy),
     kill: ({ id }) => admin.query('select pg_terminate_backend($1)', [id]),
     tables: () => readTables(admin),
-    markSequences: async () => void undo.push(await markSequences(admin)),
+    markSequences: async () => void undo.push(await markSequences(admin, clientFor(url))),
     restore: () => unmark().then(() => clock.restore()),
     close: () => void admin.end().catch(() => {}),
   };

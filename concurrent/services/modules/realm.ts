@@ -1,0 +1,143 @@
+/**
+ * What the modules of a run's hosts have in common with the test: the global object and Node's own modules. Each process
+ * gets its own global variables. A function of Node that a service replaces is named, and restored after the run.
+ */
+import { type AnyFunction, nodeRequire } from '../../control/globals.ts';
+import type { World } from '../world.ts';
+
+/** Libraries keep their singletons under symbols, and names such as `__db`, and a test may have loaded the same ones. */
+const nodeGlobals = new Set<unknown>([
+  ...Object.getOwnPropertyNames(globalThis),
+  Symbol.toStringTag,
+]);
+const isNodes = (key: string | symbol): boolean =>
+  nodeGlobals.has(key) &&
+  (!Object.prototype.propertyIsEnumerable.call(globalThis, key) ||
+    enumerableGlobals.test(String(key)));
+const enumerableGlobals =
+  /^((set|clear)(Timeout|Interval|Immediate)|queueMicrotask|structuredClone|atob|btoa|performance|fetch|crypto|navigator|process|console|[A-Z][a-zA-Z\d]+)$/;
+
+/** The objects that Node keeps until the process ends, with the methods that free them. */
+const lasting: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+  'node:async_hooks': { AsyncLocalStorage: ['disable'], createHook: ['disable'] },
+  'node:perf_hooks': { PerformanceObserver: ['disconnect'], monitorEventLoopDelay: ['disable'] },
+  'node:worker_threads': { Worker: ['removeAllListeners', 'terminate'] },
+};
+
+export class Realm {
+  readonly #world: World;
+  readonly #builtins = new Map<string, unknown>();
+  readonly #declared = new Set<string>();
+
+  constructor(world: World) {
+    this.#world = world;
+    for (const [name, owner] of Object.entries({ globalThis, console, process, Error }))
+      this.#watch(name, owner);
+    // Node does not let this property be intercepted.
+    const { exitCode } = process;
+    world.onEnd.push(() => Object.assign(process, { exitCode }));
+    for (const stream of [process.stdout, process.stderr]) this.#watchListeners(stream);
+  }
+
+  builtin(name: string): unknown {
+    if (!this.#builtins.has(name))
+      this.#builtins.set(
+        name,
+        this.#world.parts.control.outside(() => this.#load(name)),
+      );
+    return this.#builtins.get(name);
+  }
+
+  /** The `globalThis` of the running process. */
+  globalObject(): object {
+    const own = this.#world.process.own(this, () => ({}));
+    const ownerOf = (key: string | symbol): object =>
+      !(key in own) && isNodes(key) ? globalThis : own;
+    const proxy: object = new Proxy(own, {
+      get: (_, key) =>
+        key === 'globalThis' || key === 'global' ? proxy : Reflect.get(ownerOf(key), key),
+      has: (_, key) => key in ownerOf(key),
+      ownKeys: () => [
+        ...new Set([...Reflect.ownKeys(own), ...Reflect.ownKeys(globalThis).filter(isNodes)]),
+      ],
+      getOwnPropertyDescriptor: (_, key) =>
+        ownerOf(key) === own
+          ? Reflect.getOwnPropertyDescriptor(own, key)
+          : { value: Reflect.get(globalThis, key), writable: true, configurable: true },
+      set: (_, key, value) => Reflect.set(own, this.#declare(key), value),
+      defineProperty: (_, key, how) => Reflect.defineProperty(own, this.#declare(key), how),
+    });
+    return proxy;
+  }
+
+  /** Lets the plain name of a global variable mean that of the running process. */
+  #declare(key: string | symbol): string | symbol {
+    if (typeof key === 'symbol' || this.#declared.has(key)) return key;
+    this.#declared.add(key);
+    const before = Object.getOwnPropertyDescriptor(globalThis, key);
+    const common = { [key]: Reflect.get(globalThis, key) };
+    const owner = (): object => {
+      const own = this.#world.process.own(this, () => ({}));
+      return key in own ? own : common;
+    };
+    Reflect.defineProperty(globalThis, key, {
+      get: () => Reflect.get(owner(), key),
+      set: (value) => void Reflect.set(owner(), key, value),
+      configurable: true,
+    });
+    this.#world.onEnd.push(() => restore(globalThis, key, before));
+    return key;
+  }
+
+  #load(name: string): unknown {
+    if (name === 'node:process') return process;
+    const real = nodeRequire(name);
+    this.#watch(name, real);
+    if (!(name in lasting)) return real;
+    const tracked = Object.entries(lasting[name]!).map(([key, methods]) => [key, this.#track(real[key], methods)]);
+    return { ...real, ...Object.fromEntries(tracked) };
+  }
+
+  #track(create: AnyFunction, methods: readonly string[]): AnyFunction {
+    const track = (made: object): object => {
+      this.#world.onEnd.push(...methods.map((key) => () => Object(made)[key]()));
+      return made;
+    };
+    return new Proxy(create, {
+      apply: (real, self, args) => track(Reflect.apply(real, self, args) as object),
+      construct: (real, args, target) => track(Reflect.construct(real, args, target)),
+    });
+  }
+
+  /** Without this, each start would wrap the wrapper of the one before. */
+  #watch(name: string, owner: object): void {
+    const before: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(owner);
+    this.#world.onEnd.push(() => {
+      for (const key of Object.getOwnPropertyNames(owner)) {
+        const { value } = Object.getOwnPropertyDescriptor(owner, key)!;
+        const old = Object.hasOwn(before, key) ? before[key] : undefined;
+        const isNewGlobal = old === undefined && owner === globalThis && value !== undefined;
+        if (!isNewGlobal && (typeof old?.value !== 'function' || !value || value === old.value))
+          continue;
+        restore(owner, key, old);
+        this.#world.parts.recording.remarks.push(
+          `All hosts share ${name}.${key}, which the code sets.`,
+        );
+      }
+    });
+  }
+
+  #watchListeners(emitter: NodeJS.EventEmitter): void {
+    const before = new Set(emitter.eventNames().flatMap((event) => emitter.listeners(event)));
+    this.#world.onEnd.push(() => {
+      for (const event of emitter.eventNames())
+        for (const listener of emitter.listeners(event))
+          if (!before.has(listener)) emitter.off(event, listener as () => void);
+    });
+  }
+}
+
+function restore(owner: object, key: string, before: PropertyDescriptor | undefined): void {
+  if (before === undefined) Reflect.deleteProperty(owner, key);
+  else Reflect.defineProperty(owner, key, before);
+}

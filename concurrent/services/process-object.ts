@@ -1,0 +1,158 @@
+/** The `process` that a host sees: its own environment, arguments, pid and listeners, signals between hosts, and `exit`. */
+import { constants } from 'node:os';
+import type { Control } from '../control/control.ts';
+import { type AnyFunction, around, aroundValue } from '../control/globals.ts';
+import { uncaught } from '../finding.ts';
+import type { HostOptions } from '../options.ts';
+import type { Faults } from './faults.ts';
+import { systemError } from './system-error.ts';
+import type { Process, World } from './world.ts';
+
+interface Simulation {
+  readonly world: World;
+  readonly faults: Faults;
+}
+
+/** Above the pids of Linux, so that no real process is meant. */
+const firstPid = 5_000_000;
+const processEvents = /^(SIG|exit$|beforeExit$|uncaughtException|unhandledRejection$)/;
+const emitterMethods = [
+  'on',
+  'addListener',
+  'prependListener',
+  'once',
+  'prependOnceListener',
+  'off',
+  'removeListener',
+  'removeAllListeners',
+  'listeners',
+  'rawListeners',
+  'listenerCount',
+];
+
+function environment(given: HostOptions['env']): NodeJS.ProcessEnv {
+  const entries = Object.entries({ ...process.env, ...given }).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, String(value)]],
+  );
+  return new Proxy(Object.fromEntries(entries), {
+    set: (env, name, value) => Reflect.set(env, name, String(value)),
+  });
+}
+
+/** Prepares the running process. `file` is that of its program, if it has one. */
+export function setUpProcess(world: World, env: HostOptions['env'], file?: string): void {
+  const own = world.process;
+  if (env ?? file) own.properties.env = environment(env);
+  if (file === undefined) return;
+  // A test runner's channel to its parent is not the service's.
+  Object.assign(own.properties, { argv: [process.execPath, file], send: undefined });
+  own.handle = (kind, error, promise) => handle(world, own, kind, [error, promise]);
+}
+
+function handle(world: World, own: Process, kind: string, [error, promise]: unknown[]): boolean {
+  if (own.exit !== undefined) return true;
+  const { events, machine } = own;
+  const { recording } = world.parts;
+  const origin = kind === 'unhandled rejection' ? 'unhandledRejection' : 'uncaughtException';
+  const event = [origin, 'uncaughtException'].find((one) => events.listenerCount(one) > 0);
+  if (event === undefined) return false;
+  const finding = uncaught(kind, error);
+  own.handled = { error, finding };
+  world.note(world.origin(), finding.explain);
+  recording.remarks.push(`The ${event} handler of ${machine.name} got ${finding.origin}.`);
+  try {
+    events.emit(event, error, event === 'uncaughtException' ? origin : promise);
+  } catch (thrown) {
+    // A handler of rejections often throws, to reach the other handler.
+    if (event !== 'uncaughtException') return handle(world, own, 'uncaught exception', [thrown]);
+    return own.exit !== undefined;
+  }
+  return true;
+}
+
+/** It throws, because nothing else stops the code that follows the call. */
+function exit({ world, faults }: Simulation, code: unknown): never {
+  const own = world.process;
+  if (own.exit !== undefined) throw own.exit.error;
+  const error = new Error(`${own.machine.name} called process.exit(${code})`);
+  if (own.handle === undefined) {
+    world.parts.recording.fail(uncaught('exit', error));
+    throw error;
+  }
+  own.exit = { error, isSuccess: Number(code) === 0 };
+  world.note(world.origin(), () => `exits with code ${code}`);
+  try {
+    own.events.emit('exit', Number(code));
+  } finally {
+    faults.onExit(own);
+  }
+  throw error;
+}
+
+/** Signal 0 asks whether a process exists, as the reader of a pid file does. */
+function kill({ world, faults }: Simulation, pid: number, given: unknown = 'SIGTERM'): boolean {
+  const target = world.processes[pid - firstPid];
+  if (!target?.isAlive) throw systemError('kill', 'ESRCH');
+  if (given === 0) return true;
+  const [name, number] =
+    Object.entries(constants.signals).find((one) => one.includes(given as string)) ?? [];
+  if (name === undefined || /STOP|TSTP|TT/.test(name)) throw world.refuse(`The signal ${given}`);
+  const origin = { ...world.origin(), call: 0, column: undefined, process: target };
+  const enter = world.bind(origin);
+  world.step(world.origin(), () =>
+    enter(() => {
+      world.note(origin, () => `gets ${name}`);
+      faults.onSignal(target);
+      const isHandled = name !== 'SIGKILL' && target.events.emit(name, name, number);
+      if (!isHandled && !/CHLD|CONT|PIPE|URG|USR1|WINCH/.test(name)) faults.stop(target);
+    }),
+  );
+  return true;
+}
+
+/** Returns the functions that undo it. */
+export function divertProcess(
+  control: Control,
+  run: () => Simulation | undefined,
+): readonly (() => void)[] {
+  const current = (): Simulation | undefined => control.owner && run();
+  const ownProperty = (key: string): (() => void) => {
+    const real: Record<string, unknown> = { [key]: Reflect.get(process, key) };
+    const owner = (): Record<string, unknown> => {
+      const { properties = real } = current()?.world.process ?? {};
+      return key in properties ? properties : real;
+    };
+    const restore = aroundValue(process, key, () => {});
+    Object.defineProperty(process, key, {
+      get: () => owner()[key],
+      set: (value) => void Reflect.set(owner(), key, value),
+    });
+    return restore;
+  };
+  return [
+    ...['env', 'argv', 'send'].map(ownProperty),
+    ...[...emitterMethods, 'emit'].map((key) =>
+      around(process, key, (original, self, args) => {
+        const own = current()?.world.process;
+        const event = String(args[0]);
+        // Node emits uncaught errors and warnings in the context of the code that caused them.
+        const isOwn =
+          key === 'emit' ? !/^(un|warning|rejection|worker|multiple)/.test(event) : true;
+        if (!own || !isOwn || !(own.handle || processEvents.test(event))) return original();
+        const result = (Reflect.get(own.events, key) as AnyFunction).apply(own.events, args);
+        return result === own.events ? self : result;
+      }),
+    ),
+    aroundValue(process, 'pid', () => {
+      const { world } = current() ?? {};
+      const at = world?.processes.indexOf(world.process) ?? -1;
+      return at < 0 ? undefined : firstPid + at;
+    }),
+    around(process, 'kill', (original, _, [pid, signal]) =>
+      current() && Number(pid) >= firstPid ? kill(current()!, Number(pid), signal) : original(),
+    ),
+    around(process, 'exit', (original, _, [code]) =>
+      current() ? exit(current()!, code ?? process.exitCode ?? 0) : original(),
+    ),
+  ];
+}

@@ -244,6 +244,14 @@ test.runIf(isWhole).each([
   expect(tsc(folder, ...options, 'torn.mts', 'torn.cts')).toBe('');
   for (const file of ['torn.mjs', 'torn.cjs'])
     expect(succeed(folder, process.execPath, file)).toMatch(/rename .* torn\..js:\d+.*power loss/s);
+  write(folder, {
+    'service.mts': "import { n } from './n.mjs'; export const port: string = process.env.PORT + n;",
+    'n.mjs': 'export const n = 0;',
+    'host.cjs': `require('${name}').checkConcurrent({ calls: { read: {} }, runs: 1, atEnd: ({ read }) => read(),
+      create: (env) => env.host('a', './service.mts', { env: { PORT: 8 } }).then(({ app }) => ({ read: () => 'port ' + app.port })),
+    }).then(({ story }) => console.log(story));`,
+  });
+  expect(succeed(folder, process.execPath, 'host.cjs')).toContain('port 80');
 });
 
 describe.runIf(isWhole)('a bundled protocol, copied into an empty project', () => {

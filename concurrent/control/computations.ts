@@ -34,7 +34,11 @@ export const derivationSubstitutes: Readonly<Record<string, AnyFunction>> = Obje
   ]),
 );
 
-function interceptPromises({ isUnderTest, outside, extendTurn }: Context, owner: object, keys = methodsOf(owner)): (() => void)[] {
+function interceptPromises(
+  { isUnderTest, outside, extendTurn }: Context,
+  owner: object,
+  keys = methodsOf(owner),
+): (() => void)[] {
   return keys.map((key) =>
     around(owner, key, (original) => {
       if (!isUnderTest()) return original();
@@ -119,7 +123,15 @@ function interceptBcrypt({ isUnderTest }: Context): () => void {
 
 /** Returns the functions that undo it. */
 export function interceptComputations(context: Context): readonly (() => void)[] {
-  return [...interceptPromises(context, Object.getPrototypeOf(crypto.webcrypto.subtle)),
+  return [
+    ...interceptPromises(context, Object.getPrototypeOf(crypto.webcrypto.subtle)),
     // Elsewhere the caller may be a module loader, which cannot wait for a virtual timer.
-    ...interceptPromises({ ...context, isUnderTest: context.isInProgram }, Reflect.get(globalThis, 'WebAssembly') ?? {}, ['compile', 'instantiate']), ...interceptZlib(context), interceptBcrypt(context)];
+    ...interceptPromises(
+      { ...context, isUnderTest: context.isInProgram },
+      Reflect.get(globalThis, 'WebAssembly') ?? {},
+      ['compile', 'instantiate'],
+    ),
+    ...interceptZlib(context),
+    interceptBcrypt(context),
+  ];
 }

@@ -106,13 +106,14 @@ export class Hooks {
   /** While a hook does real I/O, a virtual timer waits for its delay in real time. It may be the timeout of that I/O. */
   async #awaitIo(task: Task): Promise<void> {
     const { control, scheduler, recording } = this.#parts;
-// A warm-up run mostly waits for nothing.
-const share = recording.isWarmUp ? 0.1 : 1;
+    // A warm-up run mostly waits for nothing.
+    const share = recording.isWarmUp ? 0.1 : 1;
     const hasNews = () => task.isDone || scheduler.pending.length > 0;
     while (!hasNews()) {
       const delay = control.time.untilNext;
       const hasChanged = () => hasNews() || control.time.untilNext !== delay;
-      if (!(await control.waitUntil(hasChanged, Math.min(share * delay, this.#timeoutMillis)))) return;
+      if (!(await control.waitUntil(hasChanged, Math.min(share * delay, this.#timeoutMillis))))
+        return;
     }
   }
 }

@@ -1,4 +1,5 @@
 /** The `process` that a host sees: its own environment, arguments, pid and listeners, signals between hosts, and `exit`. */
+import { closeSync } from 'node:fs';
 import { constants } from 'node:os';
 import type { Control } from '../control/control.ts';
 import { type AnyFunction, around, aroundValue } from '../control/globals.ts';
@@ -87,6 +88,27 @@ function exit({ world, faults }: Simulation, code: unknown): never {
     faults.onExit(own);
   }
   throw error;
+}
+
+/** The substitute for an I/O function in this process, given that of the simulation. */
+export function programIo(
+  own: Process,
+  name: string,
+  simulated: () => AnyFunction | undefined,
+): AnyFunction | undefined {
+  // A `catch` or `finally` around `process.exit` must have no effect.
+  if (own.exit !== undefined && !own.isAlive) throw own.exit.error;
+  return simulated() ?? (own.handle && name === 'fs.close' ? closeDevice : undefined);
+}
+
+/** The loaders of native addons read /proc, which is real, and do not wait for the file to close. */
+function closeDevice(descriptor: number, callback: AnyFunction = () => {}): void {
+  try {
+    closeSync(descriptor);
+    setImmediate(callback, null);
+  } catch (error) {
+    setImmediate(callback, error);
+  }
 }
 
 /** Signal 0 asks whether a process exists, as the reader of a pid file does. */

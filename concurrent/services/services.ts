@@ -17,7 +17,7 @@ import { Faults } from './faults.ts';
 import { HostProcesses } from './host.ts';
 import { Programs } from './modules/programs.ts';
 import { isLoopback, Network } from './network.ts';
-import { divertProcess, setUpProcess } from './process-object.ts';
+import { divertProcess, programIo, setUpProcess } from './process-object.ts';
 import { Sockets } from './sockets.ts';
 import { divertUndici } from './undici.ts';
 import { World } from './world.ts';
@@ -41,12 +41,9 @@ function sharedBy(control: Control): Shared {
   if (checks.has(control)) return checks.get(control)!;
   const shared: Shared = { current: undefined, servers: new Map() };
   checks.set(control, shared);
-  control.lookupIo = (name, args) => {
-    const { exit, isAlive } = shared.current?.world.process ?? {};
-    // A `catch` or `finally` around `process.exit` must have no effect.
-    if (exit !== undefined && !isAlive) throw exit.error;
-    return shared.current && ioSubstitute(shared.current, name, args);
-  };
+  control.lookupIo = (name, args) =>
+    shared.current &&
+    programIo(shared.current.world.process, name, () => ioSubstitute(shared.current!, name, args));
   control.onRelease(...divertProcess(control, () => shared.current));
   control.onRelease(...divertMethods(control, () => shared.current));
   return shared;

@@ -211,6 +211,7 @@ test.each([
     /^\[ok] The uncaughtException handler of api got TypeError at server.js:1/,
   ],
   [`require('http').get = () => {}; ${serving('1')}`, /^\[ok] All hosts share node:http.get/],
+  [`const fs = require('fs'); ${serving("fs.close(fs.openSync('/dev/null')) ?? 1")}`, /^\[ok]/],
   ['let let', /^\[unknown].*server.js.*does not compile/s],
 ])('%s gives %s', async (text, expected) => {
   const before = http.get;

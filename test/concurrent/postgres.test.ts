@@ -216,14 +216,18 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     const now = performance.now.bind(performance);
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + skipped);
     onTestFinished(() => clock.mockRestore());
-    const { remarks } = await checkConcurrent({
-      create: (env) => env.database(url, { reset }).then(() => ({ act: () => env.work() })),
-      calls: { act: {} },
+    const slow = {
+      create: (env: Env) => env.database(url, { reset }).then(() => ({ act: () => env.work() })),
       atEnd() {
         skipped += 8000;
       },
-    });
+    };
+    const { remarks } = await checkConcurrent({ ...slow, calls: { act: {} } });
     expect(remarks).toEqual([expect.stringMatching(/stopped after 30 s, at \d of 2000 runs/)]);
+    const scenario = [1, 2, 3].map(() => [{ type: 'act' as const }]);
+    expect(summary(await checkConcurrent({ ...slow, scenario }))).toMatch(
+      /^\[unknown].*more than \d schedules.*stopped after 30 s/,
+    );
   });
 
   test("'serial' finds a lost update in the rows, and ignores generated values", async () => {

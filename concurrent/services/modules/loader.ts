@@ -69,7 +69,7 @@ export class Loader {
 
   /** Evaluates the entry, and returns its exports. */
   async run(): Promise<{ readonly exports: unknown }> {
-const linked = await this.#import(this.#entry);
+    const linked = await this.#import(this.#entry);
     return { exports: linked.generator ? linked.namespace : linked.namespace.default };
   }
 
@@ -181,7 +181,8 @@ const linked = await this.#import(this.#entry);
   #call({ body, dependencies }: Source, module: NodeJS.Module, more?: object): unknown {
     const { filename, path } = module;
     const find = (id: unknown): string => this.#sources.resolve(String(id), filename, 'import');
-    const load = async (id: unknown): Promise<Namespace> => (await this.#import(find(id))).namespace;
+    const load = async (id: unknown): Promise<Namespace> =>
+      (await this.#import(find(id))).namespace;
     const meta = dependencies && {
       url: pathToFileURL(filename).href,
       filename,

@@ -94,7 +94,10 @@ export class Realm {
     const real = nodeRequire(name);
     this.#watch(name, real);
     if (!(name in lasting)) return real;
-    const tracked = Object.entries(lasting[name]!).map(([key, methods]) => [key, this.#track(real[key], methods)]);
+    const tracked = Object.entries(lasting[name]!).map(([key, methods]) => [
+      key,
+      this.#track(real[key], methods),
+    ]);
     return { ...real, ...Object.fromEntries(tracked) };
   }
 

@@ -37,7 +37,13 @@ export function buildCommonJs(root) {
 /** memfs is bundled, because it installs 14 MB of which the entry needs a fortieth. */
 export async function buildLightPackage(root) {
   const outdir = join(root, 'out/lockstep-concurrent');
-  const external = ['@sinonjs/fake-timers', 'acorn', 'fast-check', 'import-meta-resolve', 'sucrase'];
+  const external = [
+    '@sinonjs/fake-timers',
+    'acorn',
+    'fast-check',
+    'import-meta-resolve',
+    'sucrase',
+  ];
   const loadTla = `throw new TypeError('A TLA+ specification needs the package lockstep, which has the engine');`;
   rmSync(outdir, { recursive: true, force: true });
   const { metafile } = await bundle(root, loadTla, { outdir, external, metafile: true });

@@ -42,7 +42,11 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     const [server = '', text = '', report = ''] = [...manual.matchAll(/```\w+\n(.*?)```/gs)].map(
       ([, code]) => code,
     );
-    const { stdout } = runTest(text, server);
+    // Shrinking has a time limit, so only a replay always has the same report.
+    const { stdout } = runTest(
+      text.replace('clients: 2', `$&, ${/replay: .*/.exec(report)}`),
+      server,
+    );
     for (const line of report.split('\n')) expect(stdout).toContain(line);
     const fixed = server
       .replaceAll('pool.query', 'db.query')

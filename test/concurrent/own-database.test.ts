@@ -93,7 +93,7 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     await admin.connect();
     onTestFinished(() => admin.end());
     await admin.query('create sequence id; alter sequence id restart with 1000');
-    await (await markSequences(admin, new pg.Client(url)))();
+    await (await markSequences(admin, new pg.Client(urlOf('ids'))))();
     expect((await admin.query("select nextval('id')::int")).rows).toEqual([{ nextval: 1000 }]);
   });
 

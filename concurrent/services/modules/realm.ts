@@ -2,8 +2,12 @@
  * What the modules of a run's hosts have in common with the test: the global object and Node's own modules. Each process
  * gets its own global variables. A function of Node that a service replaces is named, and restored after the run.
  */
+import { runInThisContext } from 'node:vm';
 import { type AnyFunction, nodeRequire } from '../../control/globals.ts';
 import type { World } from '../world.ts';
+
+/** Where the modules look up plain names. Under Jest the test has another one. */
+const realGlobal: object = runInThisContext('globalThis');
 
 /** Libraries keep their singletons under symbols, and names such as `__db`, and a test may have loaded the same ones. */
 const nodeGlobals = new Set<unknown>([
@@ -74,18 +78,18 @@ export class Realm {
   #declare(key: string | symbol): string | symbol {
     if (typeof key === 'symbol' || this.#declared.has(key)) return key;
     this.#declared.add(key);
-    const before = Object.getOwnPropertyDescriptor(globalThis, key);
-    const common = { [key]: Reflect.get(globalThis, key) };
+    const before = Object.getOwnPropertyDescriptor(realGlobal, key);
+    const common = { [key]: Reflect.get(realGlobal, key) };
     const owner = (): object => {
       const own = this.#world.process.own(this, () => ({}));
       return key in own ? own : common;
     };
-    Reflect.defineProperty(globalThis, key, {
+    Reflect.defineProperty(realGlobal, key, {
       get: () => Reflect.get(owner(), key),
       set: (value) => void Reflect.set(owner(), key, value),
       configurable: true,
     });
-    this.#world.onEnd.push(() => restore(globalThis, key, before));
+    this.#world.onEnd.push(() => restore(realGlobal, key, before));
     return key;
   }
 

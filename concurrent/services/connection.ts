@@ -1,4 +1,5 @@
 /** A TCP connection: two ordered streams of packets. Each packet arrives in a step of its own, and waits during a partition. */
+import { type Bound, socketDisk } from './addresses.ts';
 import type { Address, Network } from './network.ts';
 import type { Machine, Origin, World } from './world.ts';
 
@@ -14,7 +15,7 @@ export interface End {
 }
 
 /** Listens on a port. */
-export type Accept = (connection: Connection) => void;
+export type Accept = Bound & ((connection: Connection) => void);
 
 export type Side = 'client' | 'server';
 
@@ -83,14 +84,37 @@ export class Connection {
     return this.ends.server !== undefined && !this.#isBroken && this.#finished.size < 2;
   }
 
-  /** The handshake is one step. */
-  open(onResult: (isAccepted: boolean) => void): void {
+  /** Whether it joins hosts or the test, and not a database. */
+  get #isStream(): boolean {
+    const { parts, test } = this.#world;
+    return (
+      !parts.program.hasFirstSteps &&
+      (this.server?.disk !== undefined || this.server === test.machine)
+    );
+  }
+
+  get #isUneven(): boolean {
+    return this.#isStream && this.#world.parts.program.seed % 4 >= 2;
+  }
+
+  /** Whether that side has sent bytes that are still in the network. */
+  isSending(side: Side): boolean {
+    const { inFlight, paused } = this.#flows[side];
+    return inFlight > 0 && paused === undefined;
+  }
+
+  /** The handshake is one step. `onResult` gets the code of its error, if any. */
+  open(onResult: (code: string | undefined) => void): void {
+    const { host, port } = this.address;
     const arrive = (): void => {
       if (this.#isBroken) return;
-      const accept = this.#network.listener<Accept>(this.server, this.address.port);
-      this.#isBroken = accept === undefined;
-      accept?.(this);
-      onResult(accept !== undefined);
+      const accept = this.#network.listener<Accept>(this.server, port);
+      const disk = socketDisk(this.#world, this.server ?? this.client, port);
+      const isMissing = disk?.apply('exists', [port]) === false;
+      this.#isBroken = isMissing || !accept || accept.binding?.accepts(this.client, host) === false;
+      if (this.#isBroken) return onResult(isMissing ? 'ENOENT' : 'ECONNREFUSED');
+      accept!(this);
+      onResult(undefined);
     };
     this.#enqueue(this.#queues.client, { from: this.origin, arrive });
   }
@@ -103,13 +127,10 @@ export class Connection {
     if (this.hasCrashed) this.#world.requests.faultedCalls.add(from.call);
     if (this.#isBroken || bytes.length === 0) return;
     if (side === 'client') this.calls.add(from.call);
-    const { scheduler, program } = this.#world.parts;
-    const isStream =
-      !program.hasFirstSteps &&
-      (this.server?.disk !== undefined || this.server === this.#world.test.machine);
-    const isUneven = isStream && program.seed % 4 >= 2;
+    const { scheduler } = this.#world.parts;
+    const isUneven = this.#isUneven;
     const [queue, flow, step] = [this.#queues[side], this.#flows[side], scheduler.steps];
-    const lengthMax = isStream ? readBytesMax : Infinity;
+    const lengthMax = this.#isStream ? readBytesMax : Infinity;
     flow.inFlight += bytes.length;
     for (let at = 0; at < bytes.length; ) {
       const piece = bytes.subarray(at, at + (isUneven && at === 0 ? segmentBytes : lengthMax));
@@ -186,6 +207,14 @@ export class Connection {
     this.#finished.add(side);
     const arrive = () => this.ends[opposite[side]]?.finish();
     this.#enqueue(this.#queues[side], { from: this.ends[side]!.owner, arrive });
+  }
+
+  /** The kernel resets a socket that is closed with unread data. In half of the runs, the packets in flight count as such. */
+  close(side: Side): void {
+    const { inFlight, paused } = this.#flows[opposite[side]];
+    if (inFlight > 0 && (paused ? this.#isStream : this.#isUneven)) this.reject(side);
+    else this.finish(side);
+    this.read(side);
   }
 
   /** Data has arrived at a closed socket. The reset follows what that side has sent. */

@@ -5,11 +5,12 @@
 import dgram from 'node:dgram';
 import type { AddressInfo } from 'node:net';
 import type { AnyFunction } from '../control/globals.ts';
+import { addressInfo, Binding, type Bound, seenAddress } from './addresses.ts';
 import { isLoopback, type Network } from './network.ts';
 import { errnoOf } from './system-error.ts';
 import { type Enter, excerpt, type Origin, type World } from './world.ts';
 
-type Receive = (bytes: Buffer, from: Origin, sender: AddressInfo) => void;
+type Receive = Bound & ((bytes: Buffer, from: Origin, sender: AddressInfo) => void);
 
 const payloadBytesMax = 65_507;
 /** During a check, the `send` of real sockets is watched for escapes. */
@@ -23,11 +24,14 @@ class Handle {
   readonly #network: Network;
   readonly #origin: Origin;
   readonly #enter: Enter;
+  readonly #isShared: boolean;
+  #address = '0.0.0.0';
   #port = 0;
   #peer: readonly [port: number, host: string] | undefined;
   #close: (() => void) | undefined;
 
-  constructor(world: World, network: Network) {
+  constructor(world: World, network: Network, isShared: boolean) {
+    this.#isShared = isShared;
     this.#world = world;
     this.#network = network;
     this.#origin = world.origin();
@@ -53,15 +57,11 @@ class Handle {
       Reflect.set(this, name, () => void world.refuse(`${name} of a UDP socket`));
   }
 
-  get #name(): AddressInfo {
-    return { address: this.#origin.process.machine.address, family: 'IPv4', port: this.#port };
-  }
-
   lookup(host: string | undefined, callback: AnyFunction): void {
     process.nextTick(callback, null, host || '127.0.0.1');
   }
 
-  bind(_: string, port: unknown): number {
+  bind(given: string, port: unknown): number {
     const { process: self } = this.#origin;
     const receive: Receive = (bytes, from, sender) => {
       const [peerPort = sender.port, host = ''] = this.#peer ?? [];
@@ -75,8 +75,12 @@ class Handle {
       this.#enter(() => this.onmessage?.(bytes.length, this, bytes, sender));
     };
     this.#port = Number(port) || this.#network.freePort();
-    this.#close = this.#network.listen(self, `udp ${this.#port}`, receive);
-    return this.#close === undefined ? errnoOf('EADDRINUSE') : 0;
+    const binding = new Binding(this.#world, this.#network, self, given);
+    const close = binding.open(`udp ${this.#port}`, receive, this.#isShared);
+    if (typeof close === 'string') return errnoOf(close);
+    this.#close = close;
+    this.#address = binding.address!;
+    return 0;
   }
 
   connect(host: string, port: number): void {
@@ -88,7 +92,7 @@ class Handle {
   }
 
   getsockname(result: object): void {
-    Object.assign(result, this.#name);
+    Object.assign(result, addressInfo(this.#address, this.#port));
   }
 
   getpeername(result: object): void {
@@ -118,7 +122,9 @@ class Handle {
       const target = this.#network.route(from.process.machine, address);
       if (this.#network.isCut(from.process.machine, target)) return;
       const receive = this.#network.listener<Receive>(target, address.port);
-      if (receive !== undefined) receive(bytes, from, this.#name);
+      const { machine } = from.process;
+      if (receive?.binding?.accepts(machine, host))
+        receive(bytes, from, addressInfo(seenAddress(machine, target, host), this.#port));
       else if (this.#peer !== undefined)
         this.#enter(() => this.onmessage?.(errnoOf('ECONNREFUSED'), this));
     });
@@ -136,7 +142,14 @@ export function datagramSocket(
   network: Network,
   args: readonly unknown[],
 ): dgram.Socket {
-  const handle = new Handle(world, network);
+  world.refuseOptions('a UDP socket', args[0], [
+    'lookup',
+    'ipv6Only',
+    'reusePort',
+    'receiveBlockList',
+    'sendBlockList',
+  ]);
+  const handle = new Handle(world, network, Object(args[0]).reuseAddr === true);
   return world.parts.control.outside(() => {
     const socket = Reflect.construct(dgram.Socket, args);
     const state = Object.getOwnPropertySymbols(socket)

@@ -85,6 +85,17 @@ export class Disk {
     return result;
   }
 
+  /** Creates the file of a Unix socket, or returns the code of libuv's error. */
+  createSocket(path: string): string | undefined {
+    const volume = this.#volume;
+    const code = volume.existsSync(path) ? 'EADDRINUSE' : fileError(volume, 'open', [path]);
+    if (code !== undefined) return code === 'ENOENT' ? 'EACCES' : code;
+    volume.writeFileSync(path, '');
+    volume._core.inodes[Number(volume.statSync(path).ino)]!.mode = fs.constants.S_IFSOCK | 0o755;
+    this.changed.add(path);
+    return undefined;
+  }
+
   /** Each file keeps all, none or a part of its unsynced writes. Returns the damaged files, with what they now contain. */
   losePower(): readonly (readonly [path: string, content: Buffer])[] {
     const damaged: [string, Buffer][] = [];

@@ -8,6 +8,8 @@ import { type AnyFunction, around, methodsOf, realProcess } from '../control/glo
 import { datagramSocket } from './datagrams.ts';
 import { simulatedFetch } from './fetch.ts';
 import { fileOf, fileSubstitute, isDevice, isWrite } from './files.ts';
+import { storeWithDate } from './http-server.ts';
+import { listen } from './listeners.ts';
 import { isLoopback, type Network } from './network.ts';
 import type { Sockets } from './sockets.ts';
 import type { World } from './world.ts';
@@ -32,27 +34,38 @@ export function ioSubstitute(
   )
     return () => holdLog(world, args);
   if (name.startsWith('fs.')) return fileSubstitute(world, name, args);
-  if (name === 'fetch') return /^(data|blob):/.test(String(args[0])) ? undefined : simulatedFetch;
+  if (name === 'fetch')
+    return /^(data|blob):/.test(String(args[0]))
+      ? undefined
+      : (input, init) => simulatedFetch(world, input, init);
   if (name === 'dgram.createSocket') return () => datagramSocket(world, network, args);
   return name.startsWith('dns.') ? () => lookUp(simulation, name, args) : undefined;
 }
 
 function lookUp({ world, network }: Simulation, name: string, args: readonly unknown[]): unknown {
   const host = String(args[0]);
-  const address = isLoopback(host) ? '127.0.0.1' : network.named(host)?.address;
+  const address = net.isIP(host)
+    ? host
+    : isLoopback(host)
+      ? '127.0.0.1'
+      : network.named(host)?.address;
   if (!name.endsWith('.lookup') || address === undefined) throw world.refuse(`${name} of ${host}`);
-  const [found, { all }] = [{ address, family: 4 }, Object(args[1])];
+  const [found, { all }] = [{ address, family: net.isIP(address) }, Object(args[1])];
   if (name.includes('promises')) return Promise.resolve(all ? [found] : found);
-  return setImmediate(args.at(-1) as AnyFunction, null, ...(all ? [[found]] : [address, 4]));
+  return setImmediate(
+    args.at(-1) as AnyFunction,
+    null,
+    ...(all ? [[found]] : [address, found.family]),
+  );
 }
 
 /** HTTPS is carried as plain HTTP, so that a host can stand in for another company's API. */
 function withoutTls(
   { world }: Simulation,
-  { host, port, timeout, socket: tunnel }: tls.ConnectionOptions,
+  { socket: tunnel, port, ...options }: tls.ConnectionOptions,
 ): net.Socket {
   if (tunnel) throw world.refuse('HTTPS through a proxy', 'Connect without the proxy.');
-  const socket = net.connect({ host, port: port ?? 443, timeout });
+  const socket = net.connect({ ...options, port: port ?? 443 });
   socket.once('connect', () => socket.emit('secureConnect'));
   return Object.assign(socket, { encrypted: true, authorized: true, alpnProtocol: 'http/1.1' });
 }
@@ -104,8 +117,9 @@ export function divertMethods(
     divert(net.Socket.prototype, 'connect', ({ sockets }, socket, args) =>
       sockets.connect(socket, args),
     ),
-    divert(net.Server.prototype, 'listen', ({ sockets }, server, args) =>
-      sockets.listen(server, args),
+    // Node refuses a second call.
+    divert(net.Server.prototype, 'listen', (simulation, server, args, original) =>
+      Reflect.get(server, 'listening') ? original() : listen(simulation, server, args),
     ),
     divert(net.Socket.prototype, 'setTimeout', ({ sockets }, socket, args, original) =>
       Reflect.get(socket, '_handle') ? original() : sockets.setTimeout(socket, args),
@@ -128,14 +142,8 @@ export function divertMethods(
         return withoutTls(simulation, Object(options));
       throw simulation.world.refuse('TLS', 'Connect without it, or use HTTP/1.1.');
     }),
-    // Node takes the Date header from the real clock, and caches it with a real timer.
-    divert<http.OutgoingMessage>(
-      http.OutgoingMessage.prototype,
-      '_storeHeader',
-      (_, message, __, original) => {
-        message.sendDate = false;
-        return original();
-      },
+    divert(http.OutgoingMessage.prototype, '_storeHeader', (_, message, __, original) =>
+      storeWithDate(message, original),
     ),
     ...methodsOf(native).map((key) =>
       divert(native, key, ({ world }, _, args, original) => {

@@ -3,8 +3,9 @@
  * a run. An `https:` URL is plain HTTP on port 443, so that a host can stand in for another company's API.
  */
 import http from 'node:http';
-import { pipeline, type Readable, type Transform } from 'node:stream';
+import { pipeline, Readable, type Transform } from 'node:stream';
 import zlib from 'node:zlib';
+import type { World } from './world.ts';
 
 const redirectsMax = 20;
 const redirects: readonly unknown[] = [301, 302, 303, 307, 308];
@@ -19,7 +20,7 @@ interface Message {
   readonly url: URL;
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
-  readonly body: Buffer | undefined;
+  readonly body: Buffer | Readable | undefined;
 }
 
 type Signal = AbortSignal | undefined;
@@ -48,16 +49,19 @@ function send(
       method,
       headers: {
         accept: '*/*',
-        ...(body && { 'content-length': body.length }),
+        ...(Buffer.isBuffer(body)
+          ? { 'content-length': body.length }
+          : body && !headers['content-length'] && { 'transfer-encoding': 'chunked' }),
         ...headers,
         host: url.host,
       },
       signal,
     };
-    http
+    const request = http
       .request(options, resolve)
-      .on('error', (cause) => reject(failure('fetch failed', cause, signal)))
-      .end(body);
+      .on('error', (cause) => reject(failure('fetch failed', cause, signal)));
+    if (body instanceof Readable) body.on('error', (error) => request.destroy(error)).pipe(request);
+    else request.end(body);
   });
 }
 
@@ -89,20 +93,43 @@ function bodyOf(answer: http.IncomingMessage, signal: Signal): ReadableStream {
   });
 }
 
+/** A stream is sent as it is produced. Any other body has a length. */
+async function contentOf(request: Request, mayStream: boolean): Promise<Buffer | Readable> {
+  let whole = request;
+  try {
+    // The standard forbids this mode exactly for a body that was given as a stream.
+    if (mayStream)
+      whole = new Request(request, {
+        method: 'POST',
+        mode: 'no-cors',
+        cache: 'default',
+        signal: null,
+      });
+  } catch {
+    return Readable.from(request.body!);
+  }
+  return Buffer.from(await whole.arrayBuffer());
+}
+
 export async function simulatedFetch(
+  world: World,
   input: string | URL | Request,
   init?: RequestInit,
 ): Promise<Response> {
   // A Request follows a signal through a weak reference, so its own signal depends on the garbage collector.
   const signal = init?.signal ?? (input as Partial<Request>).signal;
   const request = new Request(input, { ...init, signal: null });
-  const isText = typeof init?.body === 'string';
-  const content = isText ? init.body : request.body && (await request.arrayBuffer());
+  world.refuseOptions('fetch', init, ['dispatcher']);
+  world.refuseOptions('fetch', request, ['integrity']);
+  const content =
+    typeof init?.body === 'string'
+      ? Buffer.from(init.body)
+      : request.body && (await contentOf(request, !world.parts.program.hasFirstSteps));
   let message: Message = {
     url: new URL(request.url),
     method: request.method,
     headers: Object.fromEntries(request.headers),
-    body: content === null ? undefined : Buffer.from(content as string),
+    body: content ?? undefined,
   };
   for (let count = 0; ; count++) {
     signal?.throwIfAborted();
@@ -110,7 +137,8 @@ export async function simulatedFetch(
     const { statusCode: status = 0, statusMessage: statusText = '' } = answer;
     if (redirects.includes(status) && answer.headers.location && request.redirect !== 'manual') {
       answer.resume();
-      if (request.redirect === 'error' || count === redirectsMax)
+      const isSpent = message.body instanceof Readable && status !== 303;
+      if (request.redirect === 'error' || isSpent || count === redirectsMax)
         throw failure('fetch failed', new Error('unexpected redirect'), signal);
       message = redirected(message, answer);
       continue;

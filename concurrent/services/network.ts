@@ -77,9 +77,14 @@ export class Network {
     const ports = this.#ports.get(machine) ?? new Map();
     if (ports.get(port) !== undefined) return undefined;
     this.#ports.set(machine, ports.set(port, listener));
-    const close = (): void => void ports.set(port, undefined);
+    const close = (): void => void (ports.get(port) === listener && ports.set(port, undefined));
     onCrash.add(close);
     return close;
+  }
+
+  /** The file of a Unix socket was replaced, so its earlier listeners get no more connections. */
+  forget(disk: Machine['disk'], path: string): void {
+    for (const [machine, ports] of this.#ports) if (machine.disk === disk) ports.delete(path);
   }
 
   listener<T>(machine: Machine | undefined, port: string): T | undefined {

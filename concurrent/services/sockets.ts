@@ -1,10 +1,11 @@
 /** `node:net` over simulated connections. The sockets and servers are Node's own objects, so `node:http` runs on them unchanged. */
-import { addAbortListener } from 'node:events';
-import https from 'node:https';
+import dns from 'node:dns';
 import net from 'node:net';
 import { Duplex } from 'node:stream';
 import type { AnyFunction } from '../control/globals.ts';
-import { type Accept, Connection, type Side } from './connection.ts';
+import { addressInfo, seenAddress, unixAddress } from './addresses.ts';
+import { Connection, type Side } from './connection.ts';
+import { hiddenMember } from './http-server.ts';
 import { type Network, showAddress } from './network.ts';
 import { systemError } from './system-error.ts';
 import { type Enter, excerpt, type Origin, type World } from './world.ts';
@@ -12,13 +13,14 @@ import { type Enter, excerpt, type Origin, type World } from './world.ts';
 /** The members that Node has and does not declare. */
 type Socket = net.Socket & {
   parser?: { remove?(): void; close?(): void } | null;
-  _undestroy(): void;
+  _undestroy?(): void;
+  _server?: { _connections: number; _emitCloseIfDrained(): void } | null;
 };
-type Server = net.Server & net.ServerOpts & { _connections: number; _handle: unknown };
 
 type Chunks = readonly { readonly chunk: string; readonly encoding: BufferEncoding }[];
 
-function normalized(
+/** The options and the callback of `connect` or `listen`. */
+export function normalized(
   args: readonly unknown[],
 ): [
   { host?: string; port?: number | string; path?: string; signal?: AbortSignal },
@@ -60,19 +62,25 @@ export class Sockets {
   connect(socket: Socket, args: readonly unknown[]): net.Socket {
     const world = this.#world;
     if ('encrypted' in socket) return socket.destroy(world.refuse('TLS', 'Connect without it.'));
-    const [{ host, port, path }, callback] = normalized(args);
-    const address = { host: (!path && host) || 'localhost', port: path || `tcp ${Number(port)}` };
+    const [options, callback] = normalized(args);
+    const { host, port, path } = options;
+    const address = path
+      ? unixAddress(path)
+      : { host: host || 'localhost', port: `tcp ${Number(port)}` };
+    world.refuseOptions('connect', options, ['localAddress', 'localPort', 'blockList']);
+    if (!path && !net.isIP(address.host) && Object(options).lookup !== dns.lookup)
+      world.refuseOptions('connect', options, ['lookup']);
     const connection = new Connection(world, this.#network, address);
-    if (socket.destroyed) socket._undestroy();
-    const enter = this.#attach(socket, connection, 'client', connection.origin);
+    if (socket.destroyed) socket._undestroy?.();
+    const enter = this.attach(socket, connection, 'client', connection.origin);
     if (callback) socket.once('connect', callback);
-    const refuse = (): unknown => {
+    const refuse = (code: string): unknown => {
       world.note(connection.origin, () => `${showAddress(address)} refuses the connection`, this);
       if (world.crashed.has(connection.server))
         world.requests.refusedCalls.add(connection.origin.call);
       return socket.destroy(
         Object.assign(
-          systemError('connect', 'ECONNREFUSED', showAddress(address)),
+          systemError('connect', code, showAddress(address)),
           path ? { address: path } : { address: address.host, port: Number(port) },
         ),
       );
@@ -83,56 +91,8 @@ export class Sockets {
       world.requests.refusedCalls.delete(connection.origin.call);
     };
     if (world.process.isAlive)
-      connection.open((isAccepted) => socket.destroyed || enter(isAccepted ? accept : refuse));
+      connection.open((code) => enter(() => socket.destroyed || (code ? refuse(code) : accept())));
     return Object.assign(socket, { connecting: true });
-  }
-
-  listen(server: Server, args: readonly unknown[]): net.Server {
-    const world = this.#world;
-    if (Reflect.get(server, 'requestCert'))
-      throw world.refuse('A client certificate', 'Listen without requestCert.');
-    const [{ path, port: given, signal }, callback] = normalized(args);
-    const port = Number(given) || this.#network.freePort();
-    const origin = world.origin();
-    const enter = world.bind(origin);
-    const accept: Accept = (connection) =>
-      enter(() => {
-        const socket = new net.Socket({ allowHalfOpen: server.allowHalfOpen === true }) as Socket;
-        const owner = { ...connection.origin, process: origin.process };
-        if (server.maxConnections && server._connections >= server.maxConnections) {
-          this.#attach(socket, connection, 'server', owner);
-          const { localAddress, localPort, remoteAddress, remotePort } = socket.destroy();
-          server.emit('drop', { localAddress, localPort, remoteAddress, remotePort });
-          return;
-        }
-        server._connections++;
-        Object.assign(socket, { server, _server: server });
-        if (server.pauseOnConnect) socket.pause();
-        this.#attach(
-          socket,
-          connection,
-          'server',
-          owner,
-        )(() =>
-          server instanceof https.Server
-            ? server.emit('secureConnection', Object.assign(socket, { encrypted: true }))
-            : server.emit('connection', socket),
-        );
-      });
-    const close = this.#network.listen(origin.process, path ?? `tcp ${port}`, accept);
-    if (close === undefined) {
-      const error = systemError('listen', 'EADDRINUSE', String(path ?? port));
-      process.nextTick(() => server.emit('error', error));
-      return server;
-    }
-    const name = { address: origin.process.machine.address, family: 'IPv4', port };
-    const getsockname = (result: object): void => void Object.assign(result, name);
-    server._handle = { close, getsockname, ref() {}, unref() {} };
-    this.#stopRequestTimer(server);
-    if (signal) addAbortListener(signal, () => server.close());
-    if (callback) server.once('listening', callback);
-    process.nextTick(() => server.listening && server.emit('listening'));
-    return server;
   }
 
   setTimeout(socket: net.Socket, [millis, callback]: readonly unknown[]): net.Socket {
@@ -144,25 +104,14 @@ export class Sockets {
     return Object.assign(socket, { timeout: millis });
   }
 
-  /** An HTTP server looks for slow requests with a real timer and a native clock. */
-  #stopRequestTimer(server: Server): void {
-    const start = server
-      .listeners('listening')
-      .find(({ name }) => name === 'setupConnectionsTracking');
-    if (start === undefined) return;
-    server.off('listening', start as AnyFunction);
-    this.#world.parts.control.outside(() => start.call(server));
-    for (const key of Object.getOwnPropertySymbols(server))
-      if (/connectionsCheckingInterval/i.test(String(key))) clearInterval(Reflect.get(server, key));
-  }
-
   /** Makes the socket one end of the connection. Returns the way into its context. */
-  #attach(socket: Socket, connection: Connection, side: Side, origin: Origin): Enter {
+  attach(socket: Socket, connection: Connection, side: Side, origin: Origin): Enter {
     const world = this.#world;
     // A pooled connection serves one call after another, so its owner changes.
     const owner = { ...origin };
     const enter = world.bind(owner);
     let isClosed = false;
+    let hasEnded = false;
     let bytesRead = 0;
     Object.defineProperty(socket, 'bytesRead', { get: () => bytesRead, configurable: true });
     const whileOpen = (body: () => unknown): void => enter(() => isClosed || body());
@@ -184,6 +133,7 @@ export class Sockets {
         whileOpen(() => {
           if (connection.hasCrashed && side === 'client')
             world.note(owner, () => `the connection to ${connection.server?.name} is closed`);
+          hasEnded = !world.parts.program.hasFirstSteps;
           socket.push(null);
           socket.read(0);
         }),
@@ -191,20 +141,30 @@ export class Sockets {
         whileOpen(() => {
           if (side === 'client')
             world.note(owner, () => `the connection to ${connection.server?.name} is reset`);
-          socket.destroy(systemError('read', 'ECONNRESET'));
+          // Node reads no more after the end of the stream, so only a write notices the reset.
+          if (hasEnded) failWrites(systemError('write', 'EPIPE'));
+          else socket.destroy(systemError('read', 'ECONNRESET'));
         }),
     };
+    const failWrites = this.#replaceWrites(socket, connection, side, enter);
     const onCrash = (): void => connection.crash(side);
     owner.process.onCrash.add(onCrash);
     this.#connections.add(connection);
     socket._destroy = (error, done) => {
       isClosed = true;
       clearTimeout(this.#idleTimers.get(socket));
-      connection.finish(side);
-      connection.read(side);
+      connection.close(side);
       owner.process.onCrash.delete(onCrash);
       if (!connection.isOpen) this.#connections.delete(connection);
-      net.Socket.prototype._destroy.call(socket, error, done);
+      Object.assign(socket, { connecting: false });
+      done(error);
+      process.nextTick(() => {
+        if (socket.writableLength > 0) failWrites(error ?? systemError('write', 'ECANCELED'));
+        socket.emit('close', Boolean(error));
+      });
+      if (!socket._server) return;
+      socket._server._connections--;
+      socket._server._emitCloseIfDrained();
     };
     // A native HTTP parser would keep the whole run in memory.
     world.onEnd.push(() => {
@@ -212,19 +172,14 @@ export class Sockets {
       socket.parser?.close?.();
       socket.parser = null;
     });
-    this.#replaceWrites(socket, connection, side, enter);
     replaceHandle(socket, connection, side);
     return enter;
   }
 
   /** With the option `onread`, the bytes go through the user's buffer instead of the stream. Returns whether more are wanted. */
   #push(socket: Socket, bytes: Buffer): boolean {
-    const [buffer, callback, generate] = ['kBuffer', 'kBufferCb', 'kBufferGen'].map((name) =>
-      Reflect.get(
-        socket,
-        Object.getOwnPropertySymbols(socket).find(({ description }) => description === name) ??
-          name,
-      ),
+    const [buffer, callback, generate] = [/^kBuffer$/, /^kBufferCb$/, /^kBufferGen$/].map((name) =>
+      hiddenMember(socket, name),
     );
     if (!callback) return socket.push(bytes);
     for (let at = 0; at < bytes.length && !socket.destroyed; ) {
@@ -245,15 +200,30 @@ export class Sockets {
     this.#world.note({ ...owner, where }, () => sender + describe(bytes));
   }
 
-  #replaceWrites(socket: Socket, connection: Connection, side: Side, enter: Enter): void {
+  /** Returns a function that fails the current write and all later ones. */
+  #replaceWrites(
+    socket: Socket,
+    connection: Connection,
+    side: Side,
+    enter: Enter,
+  ): (error: Error) => void {
     const world = this.#world;
     const { owner } = connection.ends[side]!;
     let bytesWritten = 0;
     Object.defineProperty(socket, 'bytesWritten', { get: () => bytesWritten, configurable: true });
     const whenConnected = (body: () => void): void =>
       socket.connecting ? void socket.once('connect', body) : body();
-    const write = (chunks: Chunks, done: () => void): void => {
+    let failure: Error | undefined;
+    let waiting: ((error?: Error) => void) | undefined;
+    const settle = (): void => {
+      const done = waiting;
+      waiting = undefined;
+      done?.(failure);
+    };
+    const write = (chunks: Chunks, done: (error?: Error) => void): void => {
       if (!owner.process.isAlive) return world.parts.control.reportStale('A connection');
+      if (failure !== undefined) return done(failure);
+      waiting = done;
       const from = { ...world.origin(), process: owner.process };
       const bytes = Buffer.concat(
         chunks.map(({ chunk, encoding }) => Buffer.from(chunk, encoding)),
@@ -264,7 +234,7 @@ export class Sockets {
         connection.send(side, bytes, from);
         this.#idleTimers.get(socket)?.refresh();
         let hasWaited = false;
-        connection.whenWritable(side, () => (hasWaited ? enter(done) : done()));
+        connection.whenWritable(side, () => (hasWaited ? enter(settle) : settle()));
         hasWaited = true;
       });
     };
@@ -277,17 +247,29 @@ export class Sockets {
         connection.finish(side);
         done();
       });
+    return (error) => {
+      failure = error;
+      settle();
+    };
   }
 }
 
 /** The other members that need a native handle. */
 function replaceHandle(socket: Socket, connection: Connection, side: Side): void {
-  const nameOf = (isClient: boolean): object => ({
-    address: (isClient ? connection.client : connection.server)?.address,
-    family: 'IPv4',
-    port: isClient ? connection.clientPort : Number(connection.address.port.slice('tcp '.length)),
+  const nameOf = (isClient: boolean): object => {
+    const { client, server, clientPort, address } = connection;
+    if (server === undefined || !address.port.startsWith('tcp ')) return {};
+    return isClient
+      ? addressInfo(seenAddress(client, server, address.host), clientPort)
+      : addressInfo(
+          seenAddress(server, client, address.host),
+          Number(address.port.slice('tcp '.length)),
+        );
+  };
+  Object.defineProperty(socket, 'pending', {
+    get: () => socket.connecting || socket.destroyed,
+    configurable: true,
   });
-  Object.defineProperty(socket, 'pending', { get: () => socket.connecting, configurable: true });
   Object.assign(socket, {
     ref: () => socket,
     unref: () => socket,

@@ -12,3 +12,10 @@ export function systemError(syscall: string, code: string, detail = ''): Error {
     syscall,
   });
 }
+
+/** The port of a Unix socket is -1. */
+export function listenError(code: string, address: string, port: number): Error {
+  const [, description] = getSystemErrorMap().get(errnoOf(code))!;
+  const message = `listen ${code}: ${description} ${address}${port < 0 ? '' : `:${port}`}`;
+  return Object.assign(systemError('listen', code), { message, address, port });
+}

@@ -116,6 +116,13 @@ export class World {
     this.parts.recording.overrule(unknown('not simulated', text));
     return new Error(text);
   }
+
+  /** Throws if one of these options is set, since the simulation would ignore it. */
+  refuseOptions(owner: string, options: unknown, names: readonly string[]): void {
+    const name = names.find((one) => Object(options)[one]);
+    if (name !== undefined && !this.parts.program.hasFirstSteps)
+      throw this.refuse(`The option ${name} of ${owner}`, 'Leave it out in the test.');
+  }
 }
 
 /** Text or bytes on one short line of printable characters. */

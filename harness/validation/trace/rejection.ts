@@ -135,7 +135,11 @@ function refusals(spec: Spec, trace: Trace, event: TraceEvent, state: State): Re
     .filter((name) => name !== named?.name)
     .map((name): LoggedAction => ({ name, args: unknownArguments(spec, name) }));
   const refusal = (action: LoggedAction) => refuse(spec, trace, event, { action, state, after });
-  const rest = others.map(refusal).sort((a, b) => a.distance - b.distance);
+  // The rejection does not rest on the other actions, whose arguments may come from infinite sets.
+  const rest = others
+    .map((action) => orError(() => refusal(action)))
+    .filter((one): one is Refusal => !(one instanceof EvaluationError))
+    .sort((a, b) => a.distance - b.distance);
   const all = named === undefined ? rest : [refusal(named), ...rest];
   return {
     actions: all.map(({ refused }, i) => ({ ...refused, logged: named !== undefined && i === 0 })),

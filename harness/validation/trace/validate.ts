@@ -164,7 +164,8 @@ function outcomeOf(moves: Moves): Outcome {
     if (error === timeIsUp)
       return { verdict: 'unknown', error: 'the time limit was reached', ...stuck };
     if (!(error instanceof EvaluationError)) throw error;
-    const { trace, tried } = moves;
+    const { spec, trace, tried } = moves;
+    error.span ??= spec.actions.get(tried?.actions?.[0]?.name ?? '')?.span;
     const outcome = failed(
       trace,
       evaluationFailure(error, tried),

@@ -6,7 +6,7 @@ import type { Test } from './options.ts';
 import { faultName, type Recording } from './run/recording.ts';
 
 /** The options that state a requirement. */
-export type Requirement = 'object' | 'spec' | 'always' | 'atEnd' | 'finalCalls';
+export type Requirement = 'object' | 'spec' | 'always' | 'atEnd' | 'finalCalls' | 'recoveryMillis';
 
 const neverEvaluated: Readonly<Record<Requirement, string>> = {
   object: 'object is given, but no result was compared with it.',
@@ -14,6 +14,7 @@ const neverEvaluated: Readonly<Record<Requirement, string>> = {
   always: 'always never ran.',
   atEnd: 'atEnd never ran, because a call was left waiting in every run.',
   finalCalls: 'finalCalls never had a result: they failed, or another call was left waiting.',
+  recoveryMillis: 'recoveryMillis was never checked, because a fault of the test never ended.',
 };
 
 const remarksMax = 10;

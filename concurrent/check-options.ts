@@ -51,12 +51,16 @@ const testRules: Readonly<Record<keyof Test, Rule>> = {
   atEnd: aFunction,
   refusals: aPattern,
   indeterminate: aPattern,
+  recoveryMillis: atLeast(1),
+  knownFailures: aPattern,
   clients: atLeast(1),
   callsMax: atLeast(1),
   runs: atLeast(1),
   millisMax: atLeast(1),
   seed: ['a whole number', Number.isSafeInteger],
   faultsMax: atLeast(0),
+  downMax: atLeast(1),
+  isRecovering: aFunction,
   earlyTimersMax: atLeast(0),
   stepsMax: atLeast(100),
   timeoutMillis: atLeast(1),
@@ -73,11 +77,16 @@ export const allFaults: readonly Fault[] = [
   'no answer',
 ];
 
+/** Replay tokens have the positions in this list. */
 export const allHostFaults: readonly HostFault[] = [
   'crash',
   'power loss',
   'disconnect',
   'partition',
+  'loss',
+  'duplication',
+  'one link cut',
+  'pause',
 ];
 
 function someOf(choices: readonly string[]): Rule {
@@ -145,6 +154,8 @@ export function checkTest(test: Test): void {
   if (test.create === undefined) throw new TypeError('the option create is missing');
   if ((test.calls === undefined) === (test.scenario === undefined))
     throw new TypeError('give either calls or scenario');
+  if (test.isRecovering !== undefined && test.downMax === undefined)
+    throw new TypeError('isRecovering needs downMax');
   if (test.spec !== undefined) {
     checkOptions(test.spec, {
       file: ['a path', isString],

@@ -19,6 +19,7 @@ const importMillisMax = 30_000;
 /** A simulated process. */
 export interface Life {
   readonly isAlive: boolean;
+  readonly isPaused: boolean;
   readonly onCrash: Set<() => void>;
   /** Offers an uncaught error to the process's own handlers, and returns whether they took it. */
   readonly handle?: ((kind: string, error: unknown, promise?: unknown) => boolean) | undefined;
@@ -145,11 +146,9 @@ export class Control {
     });
   }
 
-  /** Fires the next timer, or with `jumpMillis` all that are due by then. */
-  fireTimer(jumpMillis?: number): void {
-    const fire = () =>
-      jumpMillis === undefined ? this.time.fireNext() : this.time.jump(jumpMillis);
-    this.inTurn(fire, 'error in a timer');
+  fireTimer(): void {
+    const isPaused = () => this.owner?.process?.isPaused === true;
+    this.inTurn(() => this.time.fireNext(isPaused), 'error in a timer');
   }
 
   isLoaderRunning(): boolean {

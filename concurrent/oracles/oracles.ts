@@ -41,7 +41,7 @@ export async function openOracles(test: Test): Promise<Oracles> {
       return (
         checkTrace?.(recording) ??
         (object && checkHistory(recording, object)) ??
-        (open.size > 0 ? checkWaiting(recording, object) : undefined)
+        (open.size > 0 ? checkWaiting(recording, object) : recording.limit)
       );
     },
     mayWait: (recording) => checkWaiting(recording, objectOf(recording)) === undefined,
@@ -117,6 +117,7 @@ function checkWaiting(recording: Recording, object: AnyObject | undefined): Find
     if (result.verdict === 'ok') return undefined;
     if (result.verdict === 'unknown') return undecided(result.reason);
   }
+  if (recording.limit !== undefined) return recording.limit;
   const calls = [...open].map(
     ({ process, input }) => `${showCall(input.type, argumentsOf.get(input) ?? [])} of ${process}`,
   );
@@ -124,10 +125,13 @@ function checkWaiting(recording: Recording, object: AnyObject | undefined): Find
     object === undefined
       ? ''
       : ` ${object.name} would answer${calls.length > 1 ? ' at least one' : ''}.`;
+  const [never, late] =
+    calls.length > 1 ? ['never return', 'do not return'] : ['never returns', 'does not return'];
+  const { missedBound } = recording;
   return violation(
     'hang',
     [
-      `Hang: ${calls.join(' and ')} never ${calls.length > 1 ? 'return' : 'returns'}.${reason}`,
+      `Hang: ${calls.join(' and ')} ${missedBound ? `${late} ${missedBound}` : never}.${reason}`,
       ...recording.waits,
     ].join('\n'),
   );

@@ -202,7 +202,12 @@ export class Serial {
     ]);
     if (!this.#remembered.has(key)) {
       if (this.#remembered.size >= rememberedMax) this.#remembered.clear();
-      const { history, tables, finding } = await this.#run({ ...variant, clients: [calls] });
+      const {
+        history,
+        tables,
+        limit,
+        finding = limit,
+      } = await this.#run({ ...variant, clients: [calls] });
       this.#remembered.set(key, { history, tables, finding });
     }
     return this.#remembered.get(key)!;

@@ -130,11 +130,16 @@ export class Requests {
     const where = this.#where();
     recording.add(column ?? owner.column, () => `  ${name} begins`, where);
     return new Promise((resolve) => {
-      scheduler.offer('answer', `a${this.nextId(owner)}`, () => {
-        if (owner.process?.isAlive === false) return;
-        recording.add(column ?? owner.column, () => `  ${name} ends`, where);
-        resolve();
-      });
+      scheduler.offer(
+        'answer',
+        `a${this.nextId(owner)}`,
+        () => {
+          if (owner.process?.isAlive === false) return;
+          recording.add(column ?? owner.column, () => `  ${name} ends`, where);
+          resolve();
+        },
+        { process: owner.process },
+      );
     });
   }
 
@@ -326,6 +331,9 @@ export class Requests {
       else request.resolve(this.#handles.expose(value, route));
     };
     const lane = request.options.ordered ? request.options : undefined;
-    this.#parts.scheduler.offer('answer', `a${request.id}`, fire, { lane });
+    this.#parts.scheduler.offer('answer', `a${request.id}`, fire, {
+      lane,
+      process: request.owner.process,
+    });
   }
 }

@@ -1,4 +1,4 @@
-/** A TCP connection: two ordered streams of packets. Each packet arrives in a step of its own, and waits during a partition. */
+/** A TCP connection: two ordered streams of packets. Each packet arrives in a step of its own, and waits during a cut, or a pause of its receiver. */
 import { type Bound, socketDisk } from './addresses.ts';
 import type { Address, Network } from './network.ts';
 import type { Machine, Origin, World } from './world.ts';
@@ -242,7 +242,16 @@ export class Connection {
     this.#world.step(
       queue[0]!.from,
       () => {
-        if (this.#network.isCut(this.client, this.server))
+        const receiver =
+          queue === this.#queues.client
+            ? this.server
+            : queue === this.#queues.server
+              ? this.client
+              : undefined;
+        if (
+          this.#network.isCut(this.client, this.server) ||
+          this.#world.processOf(receiver)?.isPaused
+        )
           return this.#network.hold(() => this.#offer(queue));
         const { paused } = this.#flows[queue === this.#queues.client ? 'client' : 'server'];
         if (paused && queue[0]!.data) return void paused.push(() => this.#offer(queue));

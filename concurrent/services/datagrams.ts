@@ -1,16 +1,23 @@
 /**
  * `node:dgram`. The sockets are Node's own, with its checks, and only their handles are replaced. Datagrams overtake each other,
- * and are lost in a partition.
+ * and are lost on a link that is cut.
  */
 import dgram from 'node:dgram';
 import type { AddressInfo } from 'node:net';
 import type { AnyFunction } from '../control/globals.ts';
 import { addressInfo, Binding, type Bound, seenAddress } from './addresses.ts';
-import { isLoopback, type Network } from './network.ts';
+import type { DatagramFaults } from './datagram-faults.ts';
+import { type Address, isLoopback, type Network } from './network.ts';
 import { errnoOf } from './system-error.ts';
 import { type Enter, excerpt, type Origin, type World } from './world.ts';
 
 type Receive = Bound & ((bytes: Buffer, from: Origin, sender: AddressInfo) => void);
+
+interface Parts {
+  readonly world: World;
+  readonly network: Network;
+  readonly datagrams: DatagramFaults;
+}
 
 const payloadBytesMax = 65_507;
 /** During a check, the `send` of real sockets is watched for escapes. */
@@ -22,6 +29,7 @@ class Handle {
   onmessage: AnyFunction | undefined;
   readonly #world: World;
   readonly #network: Network;
+  readonly #faults: DatagramFaults;
   readonly #origin: Origin;
   readonly #enter: Enter;
   readonly #isShared: boolean;
@@ -30,7 +38,8 @@ class Handle {
   #peer: readonly [port: number, host: string] | undefined;
   #close: (() => void) | undefined;
 
-  constructor(world: World, network: Network, isShared: boolean) {
+  constructor({ world, network, datagrams }: Parts, isShared: boolean) {
+    this.#faults = datagrams;
     this.#isShared = isShared;
     this.#world = world;
     this.#network = network;
@@ -71,8 +80,10 @@ class Handle {
       )
         return;
       const text = (): string => `from ${from.process.machine.name}: ${excerpt(bytes, 44)}`;
-      this.#world.note({ ...from, process: self }, text);
-      this.#enter(() => this.onmessage?.(bytes.length, this, bytes, sender));
+      this.#enter(() => {
+        this.#world.note({ ...from, process: self }, text);
+        this.onmessage?.(bytes.length, this, Buffer.from(new Uint8Array(bytes).buffer), sender);
+      });
     };
     this.#port = Number(port) || this.#network.freePort();
     const binding = new Binding(this.#world, this.#network, self, given);
@@ -118,17 +129,33 @@ class Handle {
       this.#world.parts.control.reportStale('A UDP socket');
       return 0;
     }
-    this.#world.step(from, () => {
-      const target = this.#network.route(from.process.machine, address);
-      if (this.#network.isCut(from.process.machine, target)) return;
-      const receive = this.#network.listener<Receive>(target, address.port);
-      const { machine } = from.process;
-      if (receive?.binding?.accepts(machine, host))
-        receive(bytes, from, addressInfo(seenAddress(machine, target, host), this.#port));
-      else if (this.#peer !== undefined)
-        this.#enter(() => this.onmessage?.(errnoOf('ECONNREFUSED'), this));
-    });
+    this.#transmit(bytes, from, address);
     return bytes.length + 1;
+  }
+
+  #transmit(bytes: Buffer, from: Origin, address: Address): void {
+    const { machine } = from.process;
+    const { recording, scheduler } = this.#world.parts;
+    const ends = [machine, this.#network.route(machine, address)] as const;
+    this.#faults.inFlight.add(ends);
+    this.#world.step(from, () => {
+      this.#faults.inFlight.delete(ends);
+      const target = this.#network.route(machine, address);
+      if (this.#network.isCut(machine, target)) return void scheduler.delays++;
+      const receive = this.#network.listener<Receive>(target, address.port);
+      if (!receive?.binding?.accepts(machine, address.host))
+        return this.#peer && this.#enter(() => this.onmessage?.(errnoOf('ECONNREFUSED'), this));
+      const fault = this.#faults.take([machine, target]);
+      if (fault !== undefined)
+        recording.add(
+          target!.name,
+          () => `FAULT: ${fault} of ${excerpt(bytes, 24)} from ${machine.name}`,
+          from.where,
+        );
+      if (fault === 'loss') return void scheduler.delays++;
+      if (fault === 'duplication') this.#transmit(bytes, from, address);
+      receive(bytes, from, addressInfo(seenAddress(machine, target, address.host), this.#port));
+    });
   }
 
   close(): void {
@@ -137,11 +164,8 @@ class Handle {
   }
 }
 
-export function datagramSocket(
-  world: World,
-  network: Network,
-  args: readonly unknown[],
-): dgram.Socket {
+export function datagramSocket(parts: Parts, args: readonly unknown[]): dgram.Socket {
+  const { world } = parts;
   world.refuseOptions('a UDP socket', args[0], [
     'lookup',
     'ipv6Only',
@@ -149,7 +173,7 @@ export function datagramSocket(
     'receiveBlockList',
     'sendBlockList',
   ]);
-  const handle = new Handle(world, network, Object(args[0]).reuseAddr === true);
+  const handle = new Handle(parts, Object(args[0]).reuseAddr === true);
   return world.parts.control.outside(() => {
     const socket = Reflect.construct(dgram.Socket, args);
     const state = Object.getOwnPropertySymbols(socket)

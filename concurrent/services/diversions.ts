@@ -5,6 +5,7 @@ import net from 'node:net';
 import tls from 'node:tls';
 import type { Control } from '../control/control.ts';
 import { type AnyFunction, around, methodsOf, realProcess } from '../control/globals.ts';
+import type { DatagramFaults } from './datagram-faults.ts';
 import { datagramSocket } from './datagrams.ts';
 import { simulatedFetch } from './fetch.ts';
 import { fileOf, fileSubstitute, isDevice, isWrite } from './files.ts';
@@ -18,6 +19,7 @@ export interface Simulation {
   readonly world: World;
   readonly network: Network;
   readonly sockets: Sockets;
+  readonly datagrams: DatagramFaults;
 }
 
 /** The substitute for a function of globals.ts, which modules may save when they are imported. */
@@ -26,7 +28,7 @@ export function ioSubstitute(
   name: string,
   args: readonly unknown[],
 ): AnyFunction | undefined {
-  const { world, network } = simulation;
+  const { world } = simulation;
   if (
     /^fs\.write(Sync)?$/.test(name) &&
     (args[0] === 1 || args[0] === 2) &&
@@ -38,7 +40,7 @@ export function ioSubstitute(
     return /^(data|blob):/.test(String(args[0]))
       ? undefined
       : (input, init) => simulatedFetch(world, input, init);
-  if (name === 'dgram.createSocket') return () => datagramSocket(world, network, args);
+  if (name === 'dgram.createSocket') return () => datagramSocket(simulation, args);
   return name.startsWith('dns.') ? () => lookUp(simulation, name, args) : undefined;
 }
 

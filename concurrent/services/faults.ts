@@ -4,11 +4,13 @@ import { allHostFaults } from '../check-options.ts';
 import { noCall } from '../control/control.ts';
 import { causesOf, errorText } from '../data.ts';
 import { uncaught } from '../finding.ts';
-import type { HostFault } from '../options.ts';
+import type { HostFault, Test } from '../options.ts';
 import { mistakes } from '../run/clients.ts';
 import type { Event } from '../run/events.ts';
 import { faultName } from '../run/recording.ts';
 import type { Connection } from './connection.ts';
+import { type DatagramFaults, isDatagramFault } from './datagram-faults.ts';
+import type { Simulation } from './diversions.ts';
 import { type HostProcesses, hostDown } from './host.ts';
 import type { Network } from './network.ts';
 import type { Sockets } from './sockets.ts';
@@ -19,6 +21,12 @@ export interface Target {
   /** Those that the scheduler may inject. */
   readonly faults: readonly HostFault[];
   readonly host?: HostProcesses<unknown>;
+}
+
+interface Injection {
+  /** The other end for `one link cut`. */
+  readonly peer: Machine | undefined;
+  readonly isScheduled?: boolean;
 }
 
 const connectionErrors = new RegExp(`ECONNRESET|ECONNREFUSED|EPIPE|UND_ERR_SOCKET|${hostDown}`);
@@ -32,6 +40,12 @@ export class Faults {
   readonly #world: World;
   readonly #network: Network;
   readonly #sockets: Sockets;
+  readonly #datagrams: DatagramFaults;
+  readonly #test: Test;
+  /** The targets that a fault has struck, and whose recovery has not begun. */
+  readonly #outages = new Set<Target>();
+  /** Those among them that were paused, even if they have crashed since. */
+  readonly #paused = new Set<Target>();
   /** The targets whose recovery the scheduler has been offered. */
   readonly #recovering = new Set<Target>();
   readonly #signalled = new Set<Process>();
@@ -39,7 +53,9 @@ export class Faults {
   readonly #exits = new Map<Target, number>();
   #hasInjected = false;
 
-  constructor(world: World, network: Network, sockets: Sockets) {
+  constructor({ world, network, sockets, datagrams }: Simulation, test: Test) {
+    this.#datagrams = datagrams;
+    this.#test = test;
     this.#world = world;
     this.#network = network;
     this.#sockets = sockets;
@@ -57,18 +73,23 @@ export class Faults {
     )?.machine.name;
   }
 
+  get hasOutage(): boolean {
+    return this.#outages.size > 0 || this.targets.some(({ host }) => host?.willRestart);
+  }
+
   /** The faults that would have an effect now. */
   events(): readonly Event[] {
     return this.targets.flatMap((target, at) =>
-      target.faults
-        .filter((fault) => this.#isPossible(target, fault))
-        .map((fault) => ({
-          target: target.machine.name,
-          hostFault: fault,
-          ...this.#event('fault', `f${at}.${allHostFaults.indexOf(fault)}`, () => {
-            for (const struck of this.inject(target, fault)) this.#offerRecovery(struck);
-          }),
-        })),
+      target.faults.flatMap((fault) => {
+        const label = `f${at}.${allHostFaults.indexOf(fault)}`;
+        if (fault !== 'one link cut')
+          return this.#isPossible(target, fault) ? this.#faultEvent(target, fault, label) : [];
+        return this.#network.machines.flatMap((peer, index) =>
+          peer === target.machine || this.#network.isCut(target.machine, peer)
+            ? []
+            : this.#faultEvent(target, fault, `${label}.${index}`, peer),
+        );
+      }),
     );
   }
 
@@ -81,27 +102,40 @@ export class Faults {
   }
 
   /** Returns the targets that now need to recover. */
-  inject(target: Target, fault: HostFault): readonly Target[] {
-    const { machine } = target;
+  inject(
+    target: Target,
+    fault: HostFault,
+    { peer, isScheduled = false }: Injection,
+  ): readonly Target[] {
+    const { recording, scheduler } = this.#world.parts;
     this.#hasInjected = true;
     this.#exits.clear();
-    this.#world.parts.recording.hasRace = true;
-    this.#world.parts.recording.tried.add(faultName(machine.name, fault));
-    this.#note(target, `FAULT: ${fault}`);
-    if (fault === 'partition') {
-      this.#network.isolate(machine);
-      return [target];
+    if (isDatagramFault(fault)) {
+      this.#datagrams.add(target.machine, fault, isScheduled);
+      return [];
     }
+    scheduler.calmMillis = 0;
+    recording.hasRace = true;
+    recording.tried.add(faultName(target.machine.name, fault));
+    this.#note(target, `FAULT: ${fault}${fault === 'one link cut' ? `, to ${peer!.name}` : ''}`);
+    let struck: readonly Target[] = [target];
+    if (fault === 'partition') this.#network.isolate(target.machine);
+    else if (fault === 'one link cut') this.#network.cut(target.machine, peer!);
+    else if (fault === 'pause') this.#pause(target);
+    else struck = this.#break(target, fault);
+    for (const one of struck) this.#outages.add(one);
+    return struck;
+  }
+
+  /** Injects a fault that ends connections, and returns the hosts that it has stopped. */
+  #break(target: Target, fault: HostFault): readonly Target[] {
+    const { machine } = target;
     const connections = this.#strike(machine);
     if (fault === 'disconnect') {
       for (const connection of connections) connection.break();
       return [];
     }
-    const struck = this.targets.filter(
-      (one) =>
-        one.host?.isRunning &&
-        (fault === 'crash' ? one === target : one.machine.disk === machine.disk),
-    );
+    const struck = this.#stoppedBy(target, fault);
     // Without power nothing closes a connection. The peers get a reset when the machine is back.
     for (const one of fault === 'power loss' ? struck : [])
       for (const connection of this.#world.parts.program.hasFirstSteps
@@ -121,10 +155,12 @@ export class Faults {
   }
 
   /** Ends a process that has exited or was killed. */
-  stop({ machine }: Process): Target {
+  stop(process: Process): Target {
+    const { machine } = process;
     const target = this.targets.find((one) => one.machine === machine)!;
     this.#strike(machine);
     target.host!.crash();
+    if (this.#signalled.has(process)) this.#outages.add(target);
     return target;
   }
 
@@ -149,7 +185,7 @@ export class Faults {
   #backOff(target: Target): boolean {
     const isOutage = this.targets.some(
       (one) =>
-        this.#network.isIsolated(one.machine) ||
+        this.#outages.has(one) ||
         (one !== target && this.#world.crashed.has(one.machine) && !this.#exits.has(one)),
     );
     const exits = isOutage ? 0 : (this.#exits.get(target) ?? 0);
@@ -167,10 +203,18 @@ export class Faults {
 
   async recover(target: Target): Promise<void> {
     const { machine, host } = target;
-    if (this.#network.isIsolated(machine)) {
-      this.#note(target, 'the partition ends');
-      this.#network.heal(machine);
+    const hasCuts = this.#network.hasCuts(machine);
+    if (hasCuts)
+      this.#note(target, this.#network.isIsolated(machine) ? 'the partition ends' : 'the cut ends');
+    if (host?.isPaused) {
+      this.#note(target, 'the pause ends');
+      host.isPaused = false;
     }
+    const wasPaused = this.#paused.delete(target);
+    if (wasPaused) this.#world.parts.scheduler.wake();
+    if (hasCuts || wasPaused) this.#network.heal(machine);
+    this.#outages.delete(target);
+    this.#world.parts.scheduler.calmMillis = 0;
     if (host === undefined || host.isRunning) return host?.call(() => {});
     this.#note(target, 'restarts');
     await host.start().catch((error) => {
@@ -194,9 +238,52 @@ export class Faults {
     return connections;
   }
 
-  #isPossible({ machine, host }: Target, fault: HostFault): boolean {
+  #pause(target: Target): void {
+    this.#paused.add(target);
+    target.host!.isPaused = true;
+  }
+
+  #faultEvent(target: Target, fault: HostFault, label: string, peer?: Machine): Event {
+    const event = this.#event('fault', label, () => {
+      for (const struck of this.inject(target, fault, { peer, isScheduled: true }))
+        this.#offerRecovery(struck);
+    });
+    return { ...event, target: target.machine.name, hostFault: fault };
+  }
+
+  /** A power loss stops every host of the disk. */
+  #stoppedBy(target: Target, fault: HostFault): readonly Target[] {
+    return this.targets.filter(
+      (one) =>
+        one.host?.isRunning &&
+        (fault === 'crash' ? one === target : one.machine.disk === target.machine.disk),
+    );
+  }
+
+  #isWithinDownMax(target: Target, fault: HostFault): boolean {
+    const { downMax, isRecovering } = this.#test;
+    if (downMax === undefined) return true;
+    const stopped = this.#stoppedBy(target, fault);
+    const isDown = (one: Target): unknown =>
+      one.host &&
+      (stopped.includes(one) ||
+        (one.host.isRunning
+          ? one.host.isStarting || isRecovering?.(one.host.app, one.machine.name)
+          : this.#outages.has(one) || one.host.willRestart));
+    return (
+      this.#world.parts.control.enter(noCall, () => this.targets.filter(isDown)).length <= downMax
+    );
+  }
+
+  #isPossible(target: Target, fault: HostFault): boolean {
+    const { machine, host } = target;
+    if (isDatagramFault(fault)) return this.#datagrams.hasVictim(machine);
     if (fault === 'disconnect') return this.#connectionsOf(machine).length > 0;
-    return fault === 'partition' ? !this.#network.isIsolated(machine) : host!.isRunning;
+    if (fault === 'partition') return !this.#network.isIsolated(machine);
+    return (
+      host!.isRunning &&
+      (fault === 'pause' ? !host!.isPaused : this.#isWithinDownMax(target, fault))
+    );
   }
 
   #connectionsOf(machine: Machine): readonly Connection[] {

@@ -102,7 +102,6 @@ async function contentOf(request: Request, mayStream: boolean): Promise<Buffer |
       whole = new Request(request, {
         method: 'POST',
         mode: 'no-cors',
-        cache: 'default',
         signal: null,
       });
   } catch {

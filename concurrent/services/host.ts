@@ -29,6 +29,15 @@ export class HostProcesses<T> {
     return this.#process !== undefined;
   }
 
+  get isPaused(): boolean {
+    return this.#process?.isPaused === true;
+  }
+
+  set isPaused(isPaused: boolean) {
+    if (this.#process !== undefined) this.#process.isPaused = isPaused;
+    this.#wake();
+  }
+
   get isStarting(): boolean {
     return this.isRunning && this.#started === undefined;
   }
@@ -59,7 +68,7 @@ export class HostProcesses<T> {
   }
 
   async call<R>(body: (app: T) => R | PromiseLike<R>): Promise<R> {
-    while (this.isStarting || this.willRestart)
+    while (this.isStarting || this.willRestart || this.isPaused)
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     if (this.#process === undefined) throw this.#error('is down');
     return this.#enter(this.#process, () => body(this.app as T));

@@ -57,7 +57,8 @@ export function requestTimeouts({ parts }: World, server: net.Server): Watch | u
       const period: number = Reflect.get(server, 'connectionsCheckingInterval') || 1;
       const due = (begunAt ?? Date.now()) + limit;
       const delay = due + period - ((due - listenedAt) % period) - Date.now();
-      if (delay < 2 ** 31) timer = setTimeout(() => server.listening && !isInFlight() && expire(socket), delay);
+      if (delay < 2 ** 31)
+        timer = setTimeout(() => server.listening && !isInFlight() && expire(socket), delay);
     };
     socket.on('data', update).on('close', update);
     process.nextTick(update);

@@ -22,6 +22,8 @@ export class Network {
   readonly #ports = new Map<Machine, Map<string, unknown>>();
   readonly #aliases: (Address & { readonly machine: Machine })[] = [];
   readonly #isolated = new Set<Machine>();
+  /** The peers from which a fault of each machine has cut it off. */
+  readonly #cuts = new Map<Machine, readonly Machine[]>();
   readonly #missed = new Map<string, readonly [Machine, Address]>();
   #held: (() => void)[] = [];
   #lastPort = 49_151;
@@ -91,8 +93,23 @@ export class Network {
     return machine && (this.#ports.get(machine)?.get(port) as T | undefined);
   }
 
+  get machines(): readonly Machine[] {
+    return this.#machines;
+  }
+
   isCut(one: Machine, other: Machine | undefined): boolean {
-    return one !== other && (this.isIsolated(one) || this.isIsolated(other ?? one));
+    if (other === undefined) return this.isIsolated(one);
+    const blocks = (a: Machine, b: Machine): boolean =>
+      this.isIsolated(a) || this.#cuts.get(a)?.includes(b) === true;
+    return one !== other && (blocks(one, other) || blocks(other, one));
+  }
+
+  hasCuts(machine: Machine): boolean {
+    return this.isIsolated(machine) || this.#cuts.has(machine);
+  }
+
+  cut(machine: Machine, peer: Machine): void {
+    this.#cuts.set(machine, [...(this.#cuts.get(machine) ?? []), peer]);
   }
 
   isIsolated(machine: Machine): boolean {
@@ -107,13 +124,14 @@ export class Network {
     return this.#held.length > 0;
   }
 
-  /** Calls `retry` when a partition next ends. */
+  /** Calls `retry` when a cut or a pause next ends. */
   hold(retry: () => void): void {
     this.#held.push(retry);
   }
 
   heal(machine: Machine): void {
     this.#isolated.delete(machine);
+    this.#cuts.delete(machine);
     for (const retry of this.#held.splice(0)) retry();
   }
 }

@@ -4,13 +4,14 @@ import { checkDatabaseOptions, checkHostOptions } from '../check-options.ts';
 import type { Control } from '../control/control.ts';
 import { otherServers } from '../control/escapes.ts';
 import { unknown } from '../finding.ts';
-import type { DatabaseOptions, Host, HostOptions } from '../options.ts';
+import type { DatabaseOptions, Host, HostOptions, Test } from '../options.ts';
 import type { Requests, RunParts } from '../run/requests.ts';
 import { Bridge, within } from './databases/bridge.ts';
 import { Ownership } from './databases/ownership.ts';
 import { openPostgres } from './databases/postgres.ts';
 import { openRedis } from './databases/redis.ts';
 import type { Server } from './databases/server.ts';
+import { DatagramFaults } from './datagram-faults.ts';
 import { Disk } from './disk.ts';
 import { divertMethods, ioSubstitute, type Simulation } from './diversions.ts';
 import { Faults } from './faults.ts';
@@ -53,6 +54,7 @@ export class Services implements Simulation {
   readonly world: World;
   readonly network: Network;
   readonly sockets: Sockets;
+  readonly datagrams: DatagramFaults;
   readonly faults: Faults;
   readonly #shared: Shared;
   readonly #random: () => number;
@@ -61,17 +63,19 @@ export class Services implements Simulation {
   /** The named databases of each server. */
   readonly #named = new Map<string, Set<string>>();
 
-  constructor(parts: RunParts, requests: Requests) {
+  constructor(parts: RunParts, requests: Requests, test: Test) {
     this.world = new World(parts, requests);
     this.network = new Network(this.world.test.machine);
     this.sockets = new Sockets(this.world, this.network);
-    this.faults = new Faults(this.world, this.network, this.sockets);
+    this.datagrams = new DatagramFaults(this.world);
+    this.faults = new Faults(this, test);
     this.#random = seededRandom(parts.program.seed);
     this.#shared = sharedBy(parts.control);
     this.#shared.current = this;
     this.#shared.hasUndici ||= divertUndici(parts.control, () => this.#shared.current?.world);
     parts.scheduler.faults = () => this.faults.events();
     parts.scheduler.isHoldingPackets = () => this.network.isHolding;
+    parts.scheduler.hasOutage = () => this.faults.hasOutage;
     parts.scheduler.hasTicks = parts.program.hasTicks === true;
     parts.recording.stepCost = 3;
     parts.control.logs = parts.recording.logs;
@@ -96,9 +100,12 @@ export class Services implements Simulation {
         return processes.app;
       },
       call: (body) => processes.call(body),
-      inject: (fault) => {
+      inject: (fault, peer = 'test') => {
         checkHostOptions({ faults: [fault] }, () => true);
-        this.faults.inject(target, fault);
+        const other = this.network.named(String(peer));
+        if (other === undefined || other === machine)
+          throw new TypeError(`${name} has no link to ${String(peer)}`);
+        this.faults.inject(target, fault, { peer: other });
       },
       recover: () => this.faults.recover(target),
     };
@@ -179,6 +186,7 @@ export class Services implements Simulation {
       const text = `The code connects to ${address}, which is not part of the test and was not contacted. Name it with env.database, or start it with env.host. ${otherServers}`;
       recording.overrule(unknown('not simulated', text));
     }
+    recording.remarks.push(...this.datagrams.remarks);
     this.world.test.isAlive = false;
     for (const free of this.world.onEnd) free();
     for (const bridge of this.#bridges) await bridge.close();

@@ -18,6 +18,7 @@ export interface Machine {
 /** One life of a host. After a crash nothing is delivered to it, so its code never runs again. */
 export class Process implements Life {
   isAlive = true;
+  isPaused = false;
   readonly onCrash = new Set<() => void>();
   readonly machine: Machine;
   /** Its listeners on `process`, and the properties of `process` for which it has its own value. */
@@ -43,6 +44,7 @@ export class Process implements Life {
 
   crash(): void {
     this.isAlive = false;
+    this.isPaused = false;
     for (const notify of this.onCrash) notify();
   }
 }
@@ -53,7 +55,7 @@ export interface Origin extends Owner {
   readonly where?: string | undefined;
 }
 
-/** Calls a function inside a process, unless that has crashed. */
+/** Calls a function inside a process, unless that has crashed. During a pause it waits. */
 export type Enter = (body: () => unknown) => void;
 
 export class World {
@@ -77,6 +79,11 @@ export class World {
     return (this.parts.control.owner?.process as Process | undefined) ?? this.test;
   }
 
+  /** The latest process of a host. */
+  processOf(machine: Machine | undefined): Process | undefined {
+    return this.processes.findLast((one) => one.machine === machine);
+  }
+
   origin(): Origin {
     const { call = 0, column } = this.parts.control.owner ?? {};
     return { call, column, process: this.process, where: this.parts.lines?.current() };
@@ -85,9 +92,15 @@ export class World {
   /** Saves the asynchronous context, as a real socket or request does. */
   bind(origin: Origin): Enter {
     const context = this.parts.control.enter(origin, () => new AsyncResource('Simulated'));
-    return (body) => {
-      if (origin.process.isAlive) context.runInAsyncScope(() => this.parts.control.callBack(body));
+    const { control, scheduler } = this.parts;
+    const enter: Enter = (body) => {
+      const { process } = origin;
+      const retry = (): void => control.inTurn(() => enter(body));
+      if (process.isPaused)
+        scheduler.offer('effect', `e${this.requests.nextId(origin)}`, retry, { process });
+      else if (process.isAlive) context.runInAsyncScope(() => control.callBack(body));
     };
+    return enter;
   }
 
   /** Offers a step to the scheduler, and returns a function that withdraws it. The body gets a turn of its own, outside of any process. */

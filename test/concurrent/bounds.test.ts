@@ -132,7 +132,29 @@ describe('a limit is not a violation', () => {
         for (let row = 0; row < 1e9; row++) await env.work(`row ${row}`);
       },
     });
-    expect(summary(await check({ ...once, create }))).toMatch(/^\[unknown].*new requests/);
+    expect(summary(await check({ ...once, create }))).toMatch(/^\[unknown].*still busy/);
+  });
+
+  test.each<[string, (env: Env) => Promise<unknown>]>([
+    ['requests', (env) => env.work()],
+    ['timers', () => sleep(5)],
+  ])('for %s that repeat in a call, a restart or atEnd, and would end', async (_, wait) => {
+    const repeat = async (env: Env) => {
+      for (let left = 60_000; left > 0; left--) await wait(env);
+    };
+    const restarting = async (env: Env) => {
+      let starts = 0;
+      await env.host('a', async () => starts++ > 0 && repeat(env), { faults: ['crash'] });
+      return { act() {} };
+    };
+    const results = [
+      await check({ ...once, create: (env) => ({ act: () => repeat(env) }) }),
+      await check({ ...once, create: (env) => ({ act: () => repeat(env) }), recoveryMillis: 1e6 }),
+      await check({ ...once, create: restarting }),
+      await check({ ...once, create: () => ({ act() {} }), atEnd: (_, env) => repeat(env) }),
+    ];
+    for (const result of results)
+      expect(summary(result)).toMatch(/^\[unknown].* in 500 steps.*Raise stepsMax/);
   });
 
   test('for many unlogged steps', async () => {

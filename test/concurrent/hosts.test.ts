@@ -28,6 +28,16 @@ test('the HTTP example has the report that the manual shows, and its fix passes'
   );
 });
 
+test('a token of version 1 repeats its run with a fault, step for step', async () => {
+  const replay =
+    'bcwxCgJRDEXRvQTLEH5eIupaQoopnmAzjH6mcPdi_4vbnOKW6xV33B5aVa5ybF_Rksu5v94npbu1CgvXiqXm6tEqE9Pp9g_PYeMz6JaEOWEgLGYwzBmGmUxzpkH6Bw';
+  expect(await check({ ...idempotencyTest(false), replay })).toMatchObject({
+    kind: 'not linearizable',
+    rows: 28,
+    token: replay,
+  });
+});
+
 test('HTTP and fetch give the same results as without the simulation', async () => {
   const observe = async () => {
     const server = http.createServer(async (request, response) => {

@@ -12,7 +12,7 @@ import {
   type Options,
   register,
 } from '../../concurrent/concurrent.ts';
-import { check, specFile, summary } from './support.ts';
+import { check, sleep, specFile, summary } from './support.ts';
 
 type Subject = Record<'read' | 'last', () => Promise<unknown>>;
 type Variant = Partial<Options<Subject>> &
@@ -64,6 +64,7 @@ const requirements = {
   refusals: ['unexpected error', [{ refusals: /other/, body: fail }]],
   indeterminate: ['unexpected error', [{ indeterminate: /other/, body: fail }]],
   stepsMax: ['hang', [{ stepsMax: 100, body: () => new Promise(() => {}) }]],
+  recoveryMillis: ['hang', [{ recoveryMillis: 100, earlyTimersMax: 0, body: () => sleep(101) }]],
 } satisfies Record<Requirement, unknown> & Partial<Record<Name, [string, Variant[]]>>;
 
 type Through = (env: Env) => Promise<() => Promise<unknown>>;
@@ -108,6 +109,9 @@ const ways: Record<
   millisMax: using({ millisMax: 1 }),
   seed: using({ seed: 2 }),
   faultsMax: using({ faultsMax: 0 }),
+  downMax: using({ downMax: 1 }),
+  isRecovering: 'it only narrows downMax',
+  knownFailures: using({ knownFailures: /another failure/ }),
   earlyTimersMax: using({ earlyTimersMax: 0 }),
   cleanup: (variant) => testOf({ cleanup() {}, ...variant }),
   'env.wrap': using({}, async (env) =>
@@ -213,7 +217,7 @@ test('an action of a driver that is never played is vacuous', async () => {
 
 test('a few runs have every fault of every target', async () => {
   const through: Through = async (env) => {
-    const faults = allHostFaults.filter((fault) => fault !== 'disconnect');
+    const faults = allHostFaults.filter((fault) => !/^(disconnect|loss|duplication)$/.test(fault));
     for (const name of ['a', 'b', 'c']) await env.host(name, () => {}, { faults });
     env.wrap(`generated ${Math.random()}`, () => {}, { faults: ['error after effect'] });
     return env.wrap('db', async () => {}, { faults: allFaults.slice(0, 3) });

@@ -134,7 +134,7 @@ describe('fairness', () => {
 
   test('a hang is found although an interval keeps firing', async () => {
     const result = await act(() => () => new Promise(() => setInterval(() => {}, 1000)), {
-      stepsMax: 200,
+      recoveryMillis: 60_000,
     });
     expect(result).toMatchObject({ verdict: 'violation', kind: 'hang', calls: 1, rows: 2 });
   });
@@ -179,9 +179,9 @@ describe('fairness', () => {
 
   test('a retry loop that never ends is a hang, with a table of bounded length', async () => {
     const spin = (env: Env) => async () => {
-      for (;;) await env.work();
+      for (;;) await env.work().then(() => sleep(10));
     };
-    const result = await act(spin, { stepsMax: 200 });
+    const result = await act(spin, { recoveryMillis: 1000 });
     expect(result).toMatchObject({
       kind: 'hang',
       rows: 76,

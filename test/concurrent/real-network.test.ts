@@ -114,7 +114,7 @@ describe.runIf(process.platform === 'linux')('a host agrees with real Node', () 
             ],
         ),
       },
-      (ends) => ends.map(({ socket }) => void socket.destroy()),
+      (ends) => ends.map(({ socket }) => socket.destroy().destroyed),
     ));
 
   test('in random programs of Unix sockets', () => {
@@ -139,7 +139,7 @@ describe.runIf(process.platform === 'linux')('a host agrees with real Node', () 
         unlink: ({ path }, a) => fs.unlinkSync(path(a)),
         create: ({ path }, a, b) => b < 20 && fs.writeFileSync(path(a), '', { flag: 'wx' }),
       },
-      ({ servers }) => servers.map((server) => void server.close()),
+      ({ servers }) => servers.map((server) => server.close().listening),
     );
   });
 

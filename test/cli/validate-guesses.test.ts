@@ -321,7 +321,8 @@ describe('a field inside the text of a message', () => {
 
   test.each(texts)("is text in PostgreSQL's %s", async (text) => {
     const line = `2031-05-06 07:08:02 [7] LOG:  statement: ${text}`;
-    expect((await check(files(line), ...drop)).verdict).toBe('ok');
+    for (const rule of [drop, events('statement: DROP {...}=Resign(node)')])
+      expect((await check(files(line), ...rule)).verdict).toBe('ok');
   });
 
   test('hides no violation, and is text if the pattern gives it another name', async () => {

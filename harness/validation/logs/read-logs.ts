@@ -142,7 +142,7 @@ class LogReader {
     const { line } = record;
     const at = `${log.name}:${line}`;
     const host = hostOf(record);
-    const { fields, asText } = this.#fieldsOf(meaning, host);
+    const { fields, asText } = this.#fieldsOf(record, meaning, host);
     const { index, names } = this.#templateOf(meaning.template);
     const values = this.#valuesOf(names, fields);
     const otherFields = meaning.otherFields ?? shadowedIn(record, names);
@@ -194,7 +194,8 @@ class LogReader {
 
   /** If the fields inside a message are only text, they supply just what the mapping needs and finds nowhere else. */
   #fieldsOf(
-    { fields: own, outside, key, prefix }: EventMeaning,
+    { text }: LogRecord,
+    { fields: own, outside, key }: EventMeaning,
     host: string | undefined,
   ): { readonly fields: Fields; readonly asText?: Fields } {
     const fields = host === undefined ? own : { host, ...own };
@@ -206,7 +207,7 @@ class LogReader {
       ...outside,
     };
     // PostgreSQL appends no fields to a message, and `node={peer}` in a pattern says what the pair means.
-    return postgresLevel.test(prefix) || /\bnode=["']?\{/.test(key)
+    return postgresLevel.test(text) || /\bnode=["']?\{/.test(key)
       ? { fields: asText }
       : { fields, asText };
   }

@@ -1,6 +1,6 @@
 /** The replay token of a run: its calls and its plan, as compressed JSON. */
 import { isDeepStrictEqual } from 'node:util';
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { allFaults } from '../check-options.ts';
 import { copy } from '../data.ts';
 import type { Test } from '../options.ts';
@@ -53,7 +53,9 @@ export function toToken(
     planOf(recording).map(storeStep).join(''),
     ...(version === 2 && hasTicks ? [true] : []),
   ];
-  return deflateRawSync(JSON.stringify(stored)).toString('base64url');
+  // Builds of zlib find different repetitions. Without that search, a run has the same token in each.
+  const options = { strategy: constants.Z_HUFFMAN_ONLY };
+  return deflateRawSync(JSON.stringify(stored), options).toString('base64url');
 }
 
 function readCall(test: Test, [id, type, values, origins = {}]: StoredCall): Call {

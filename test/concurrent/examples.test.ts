@@ -48,3 +48,12 @@ test('assertConcurrent throws the report that the manual shows, except for its l
   const withoutLines = (text: string) => text.replace(/cache\.\w+:\d+/g, 'cache');
   expect(withoutLines(page)).toContain(withoutLines(error.message));
 });
+
+test('a token that version 0.2.0 printed repeats its run', async () => {
+  const replay =
+    'VckxCoAwEETRuwyWQ3DicYYtLBaxkUgMeHwRbCz_-xZn2hbRxgUaN4hpHPs5EhFBuxJbfu-F5dcRRK9Zi7pSRauKEA8';
+  expect(await checkConcurrent({ ...cacheTest(Cache), replay })).toMatchObject({
+    verdict: 'violation',
+    runs: 1,
+  });
+});

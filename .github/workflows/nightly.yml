@@ -1,0 +1,44 @@
+name: Nightly
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  suite:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24, cache: npm }
+      - run: npm ci
+      - name: Install the servers and clients that the tests start
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends postgresql etcd-server redis-server bind9-dnsutils
+      - name: Download TLC, without which its tests are skipped
+        run: node bin/lockstep.js tlc two-phase-commit --config MCTCommit.cfg
+      - run: npm run test:all -- --shard=${{ matrix.shard }}/6
+
+  new-seed:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24, cache: npm }
+      - run: npm ci
+      - run: npm run verify -- --shard ${{ matrix.shard }}/4 --seed ${{ github.run_number }}
+      - uses: actions/upload-artifact@v5
+        if: failure()
+        with:
+          name: verify-${{ matrix.shard }}
+          path: out

@@ -1,21 +1,31 @@
-/** `npm run readme` regenerates docs/protocols.md and docs/data/ from the models and the last `verify` (out/latest/verify.json). */
+/**
+ * `npm run readme` regenerates the manual's tables from the help, the doc comments and the models. The two files of results
+ * need a `verify` of all protocols (out/latest/verify.json), and are left as they are without one.
+ */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { VerifyResult } from '../harness/conformance/api.ts';
+import type { Command } from 'commander';
+import type { Model, VerifyResult } from '../harness/conformance/api.ts';
 import { textOf } from '../harness/files.ts';
-import { CommandError } from './command/command-error.ts';
 import { exitCodes, verdictOf } from './command/exit-codes.ts';
 import { print, printJson } from './command/output.ts';
 import { loadModel } from './models/load-model.ts';
+import { commandList, optionTables } from './readme/command-tables.ts';
 import {
   anomaliesFile,
   bookFile,
   guaranteesFile,
   refinementFile,
   resultsFile,
-  type Verified,
 } from './readme/data-files.ts';
 import { guarantees } from './readme/guarantees.ts';
-import { inBookOrder, protocolList, withTable } from './readme/tables.ts';
+import {
+  bookTable,
+  inBookOrder,
+  protocolList,
+  toleratedFaults,
+  withTable,
+} from './readme/tables.ts';
 import { readJson } from './replay/failure-file.ts';
 import { outFolder, protocolNames, readText, writeText } from './repository.ts';
 
@@ -25,17 +35,26 @@ export interface ReadmeOptions {
   readonly json?: boolean;
 }
 
+type Texts = Readonly<Record<string, string>>;
+
 /** Returns the exit code. Paths are relative to the working folder. */
-export async function readme({ check, json }: ReadmeOptions): Promise<number> {
-  const protocols = await verifiedProtocols();
-  const models = protocols.map(({ model }) => model);
-  const [list, book] = ['docs/protocols.md', 'docs/data/book.csv'];
+export async function readme(program: Command, { check, json }: ReadmeOptions): Promise<number> {
+  const models = inBookOrder(await Promise.all(protocolNames().map(loadModel)));
+  // Only this command may pay for loading the TypeScript compiler.
+  const { fieldTables } = await import('./readme/field-tables.ts');
+  const book = bookFile(readText('docs/data/book.csv'), models);
   const pages = Object.entries({
-    [list]: withTable(readText(list), 'protocols', protocolList(models, guarantees), list),
-    [book]: bookFile(readText(book), models),
+    ...page('docs/commands.md', { commands: commandList(program) }),
+    ...page('docs/options.md', { options: optionTables(program) }),
+    ...page('docs/fields.md', { fields: fieldTables() }),
+    ...page('docs/book.md', { book: bookTable(book) }),
+    ...page('docs/protocols.md', {
+      protocols: protocolList(models, guarantees),
+      faults: toleratedFaults(models),
+    }),
+    'docs/data/book.csv': book,
     'docs/data/guarantees.csv': guaranteesFile(models),
-    'docs/data/results.csv': resultsFile(protocols),
-    'docs/data/refinement.csv': refinementFile(protocols),
+    ...resultFiles(models),
     'docs/data/anomalies.csv': anomaliesFile(),
   }).map(([file, text]) => ({ file, text, isStale: text !== textOf(file) }));
   const stale = pages.filter(({ isStale }) => isStale);
@@ -51,15 +70,28 @@ export async function readme({ check, json }: ReadmeOptions): Promise<number> {
   return exitCode;
 }
 
-/** Every bundled protocol with its last result, in the book's order. Throws CommandError if a result is missing. */
-async function verifiedProtocols(): Promise<readonly Verified[]> {
-  const { protocols } = readJson(join(outFolder('latest'), 'verify.json')) as VerifyResult;
-  const results = new Map(protocols.map((result) => [result.name, result]));
-  const missing = protocolNames().filter((name) => !results.has(name));
-  if (missing.length > 0) {
-    const message = `the last verify did not include ${missing.join(', ')}`;
-    throw new CommandError(exitCodes.noInput, message, 'Run npx lockstep verify first.');
-  }
-  const models = inBookOrder(await Promise.all(protocolNames().map(loadModel)));
-  return models.map((model) => ({ model, result: results.get(model.name)! }));
+function page(file: string, tables: Texts): Texts {
+  return {
+    [file]: Object.entries(tables).reduce(
+      (text, [name, table]) => withTable(text, name, table, file),
+      readText(file),
+    ),
+  };
+}
+
+function resultFiles(models: readonly Model[]): Texts {
+  const file = join(outFolder('latest'), 'verify.json');
+  const results = existsSync(file) ? (readJson(file) as VerifyResult).protocols : [];
+  const verified = models.flatMap((model) =>
+    results.filter(({ name }) => name === model.name).map((result) => ({ model, result })),
+  );
+  if (verified.length === models.length)
+    return {
+      'docs/data/results.csv': resultsFile(verified),
+      'docs/data/refinement.csv': refinementFile(verified),
+    };
+  process.stderr.write(
+    'results.csv and refinement.csv are skipped: the last verify did not include all protocols\n',
+  );
+  return {};
 }

@@ -18,12 +18,12 @@ export function addStudy(program: Command): void {
 
 /** For maintainers (`npm run readme`), so `--help` does not list it. */
 export function addReadme(program: Command): void {
-  jsonCommand(program, 'readme', 'regenerate the tables of results in the documentation', {
+  jsonCommand(program, 'readme', 'regenerate the tables of the manual', {
     hidden: true,
   })
     .option('--check', 'only report whether they are up to date')
     .action(async (options) => {
       const { readme } = await import('../readme.ts');
-      process.exitCode = await readme(options);
+      process.exitCode = await readme(program, options);
     });
 }

@@ -1,5 +1,5 @@
-/** The table of docs/protocols.md. */
-import type { Model } from '../../harness/conformance/api.ts';
+/** The manual's tables of protocols, and how a generated table gets into its page. */
+import { guaranteesOf, type Model } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 
@@ -27,8 +27,44 @@ export function protocolList(
     }
     return [book?.[0] ?? '', `[${name}](../specs/${name})`, guarantee];
   });
-  return [['section', 'protocol', 'guarantee'], ['---', '---', '---'], ...rows]
-    .map((cells) => `| ${cells.join(' | ')} |`)
+  return markdownTable(['section', 'protocol', 'guarantee'], rows);
+}
+
+export function toleratedFaults(models: readonly Model[]): string {
+  const rows = models.map((model) => {
+    const { consistency, availableDuring, recoversFrom } = guaranteesOf(model);
+    const lists = [consistency, availableDuring, recoversFrom];
+    return [model.name, ...lists.map((list) => list.join('; ').replaceAll('*', '\\*'))];
+  });
+  return markdownTable(
+    ['protocol', 'client histories are', 'available during', 'recovers from'],
+    rows,
+  );
+}
+
+/** `csv` is the text of docs/data/book.csv. */
+export function bookTable(csv: string): string {
+  const rows = csv
+    .split('\n')
+    .filter((line) => /^\d/.test(line))
+    .map((line) => {
+      const cells = line.match(/(?<=^|,)(?:(?:"[^"]*")+|[^,]*)/g) ?? [];
+      const [section = '', title = '', protocols = '', otherwise = '', reading = '', links = ''] =
+        cells.map((cell) => cell.replace(/^"|"$/g, '').replaceAll('""', '"'));
+      const linked = protocols.replace(/[\w-]+/g, '[$&](../specs/$&)');
+      const works = reading.split('; ').map((work, i) => `[${work}](${links.split(' ')[i]})`);
+      return [section, title, [linked, otherwise].filter(Boolean).join('; '), works.join('; ')];
+    });
+  return markdownTable(['section', 'title', 'what to open', 'further reading'], rows);
+}
+
+export function markdownTable(
+  header: readonly string[],
+  rows: readonly (readonly string[])[],
+): string {
+  const cell = (text: string): string => text.trim().replace(/\s+/g, ' ').replaceAll('|', '\\|');
+  return [header, header.map(() => '---'), ...rows]
+    .map((cells) => `| ${cells.map(cell).join(' | ')} |`)
     .join('\n');
 }
 

@@ -1,10 +1,9 @@
 /** The tables that `npm run readme` writes into the manual. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadModel } from '../../scripts/models/load-model.ts';
 import { refinementFile, resultsFile } from '../../scripts/readme/data-files.ts';
-import { guarantees } from '../../scripts/readme/guarantees.ts';
 import { inBookOrder, protocolList, withTable } from '../../scripts/readme/tables.ts';
 import { protocolNames, root } from '../../scripts/repository.ts';
 import { OwnFolder } from './own-folder.ts';
@@ -38,11 +37,15 @@ test('a protocol without a guarantee is refused', () => {
   expect(() => protocolList([{ name: 'lamp' }], new Map())).toThrow('lamp has no guarantee');
 });
 
-test('the manual lists the guarantees as they are written', async () => {
-  const models = inBookOrder(await Promise.all([...guarantees.keys()].map(loadModel)));
-  expect(readFileSync(join(root, 'docs/protocols.md'), 'utf8')).toContain(
-    protocolList(models, guarantees),
-  );
+test('the tables of the manual are current', async () => {
+  const own = new OwnFolder();
+  try {
+    cpSync(join(root, 'docs'), join(own.path, 'docs'), { recursive: true });
+    const { status, stdout } = await own.run('readme', '--check');
+    expect(status, `${stdout}Regenerate them with npm run readme`).toBe(0);
+  } finally {
+    own.remove();
+  }
 });
 
 test('the counts omit the times', async () => {
@@ -69,14 +72,22 @@ test('the command writes all pages, and --check only reports', async () => {
   try {
     for (const folder of ['docs/data', 'out/latest'])
       mkdirSync(join(own.path, folder), { recursive: true });
-    writeFileSync(join(own.path, 'docs/protocols.md'), marked('protocols'));
+    for (const name of ['commands', 'options', 'fields', 'book', 'protocols'])
+      writeFileSync(join(own.path, `docs/${name}.md`), marked(name) + marked('faults'));
     writeFileSync(join(own.path, 'docs/data/book.csv'), '13.2,Sagas,old,\n');
     own.write('out/latest/verify.json', { protocols: [] });
-    expect((await own.run('readme')).stderr).toContain('the last verify did not include');
+    expect((await own.run('readme', '--check')).stderr).toContain(
+      'the last verify did not include',
+    );
     const protocols = protocolNames().map((name) => ({ ...lamp, name }));
     own.write('out/latest/verify.json', { protocols });
     expect((await own.run('readme', '--check')).status).toBe(4);
-    expect((await own.run('readme')).stdout).toMatch(/^(docs\S+ is written\n){6}$/);
+    expect((await own.run('readme')).stdout).toMatch(/^(docs\S+ is written\n){10}$/);
+    const page = (name: string) => readFileSync(join(own.path, `docs/${name}.md`), 'utf8');
+    expect(page('fields')).toMatch(/^\| `clients\?` \| `number` \| [^|:]+ \| 3 \|$/m);
+    expect(page('fields')).toContain('| `replay.histories` |');
+    expect(page('options')).toMatch(/## verify\n[^#]*`--shard /);
+    expect(page('book')).toContain('| 13.2 | Sagas | [saga](../specs/saga) |');
     expect(readFileSync(join(own.path, 'docs/data/book.csv'), 'utf8')).toBe('13.2,Sagas,saga,\n');
     const checked = await own.run('readme', '--check', '--json');
     expect(JSON.parse(checked.stdout)).toMatchObject({ exitCode: 0, state: 'up to date' });

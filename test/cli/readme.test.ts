@@ -13,6 +13,7 @@ import { replayModel } from '../../harness/parts.ts';
 import { exitCodes } from '../../scripts/command/exit-codes.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
 import { root } from '../../scripts/repository.ts';
+import { succeed } from '../package/install.ts';
 import { lockstep } from './command.ts';
 import { OwnFolder } from './own-folder.ts';
 
@@ -48,11 +49,24 @@ test('the edit in the README causes the failure that it shows', async () => {
   const { failure } = await replayModel({ ...located, ...(model as Model) }, located.project);
   // Which participant times out depends on the random histories.
   const normalised = (text: string) => text.replace(/rm\d/g, 'rm').replace(/(:\d+)+$/gm, '');
-  const [, shown = ''] = /```text\n(.*?)\n```/s.exec(readme) ?? [];
+  const [, shown = ''] = /```diff.*?```text\n(.*?)\n```/s.exec(readme) ?? [];
   expect(normalised(shown)).toContain(normalised(briefReport(failure as Failure)));
   const lines = shown.split('\n');
   expect([lines.length <= 25, lines.filter(({ length }) => length > 100)]).toEqual([true, []]);
   expect(failure?.scene).toBeDefined();
+});
+
+test("the README's cache fails with the report that it shows", async () => {
+  const [, code = '', shown = ''] = /```js\n(.*?)```.*?```text\n(.*?)\n```/s.exec(readme) ?? [];
+  const own = new OwnFolder();
+  try {
+    const file = join(own.path, 'cache.mjs');
+    writeFileSync(file, code.replace('lockstep/concurrent', `${root}/concurrent/concurrent.ts`));
+    const { message } = await import(pathToFileURL(file).href).catch((error) => error);
+    expect(message?.split('\n\nTo repeat')[0]).toBe(shown);
+  } finally {
+    own.remove();
+  }
 });
 
 const manual = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
@@ -109,11 +123,31 @@ function anchorsOf(path: string): readonly string[] {
   );
 }
 
+function linksOf(page: string): readonly RegExpExecArray[] {
+  return [
+    ...readFileSync(join(root, page), 'utf8').matchAll(/\[[^\]\n]+\]\(([^)#:\s]*)(?:#([^)]*))?\)/g),
+  ];
+}
+
+test('no page of the package links to a file that the package lacks', () => {
+  const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const patterns = ['README.md', 'LICENSE', ...files].join('|').replaceAll('*', '[^/]*');
+  const packed = new RegExp(`^(?:${patterns})(?:/|$)`);
+  const lacking = succeed(root, 'git', 'ls-files', '*.md')
+    .split('\n')
+    .filter((page) => packed.test(page))
+    .flatMap((page) =>
+      linksOf(page)
+        .filter(([, path]) => path && !packed.test(join(dirname(page), path)))
+        .map(([link]) => `${page}: ${link}`),
+    );
+  expect(lacking).toEqual([]);
+});
+
 test('every link leads to a file, and to a heading if it names one', () => {
   const further = ['bench', 'examples/systems', 'harness/tla'].map((at) => `${at}/README.md`);
   const broken = [...pages, ...contributorPages, ...further].flatMap((page) => {
-    const text = readFileSync(join(root, page), 'utf8');
-    return [...text.matchAll(/\[[^\]\n]+\]\(([^)#:\s]*)(?:#([^)]*))?\)/g)]
+    return linksOf(page)
       .filter(([, path = '', anchor]) => {
         const target = path === '' ? join(root, page) : join(root, dirname(page), path);
         return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));

@@ -51,7 +51,9 @@ export interface Scope extends FaultScope {
    * so in settings, give a constant that only bounds the run one generous value.
    */
   readonly constants?: Readonly<Record<string, unknown>>;
+  /** The nodes and their programs. */
   readonly protocol: Protocol;
+  /** The kind of network, and what its links guarantee. */
   readonly options: WorldOptions;
   /**
    * The calls and inputs that may happen in this world, in a fixed order and within
@@ -175,6 +177,7 @@ export interface ModelFiles {
 
 /** Everything that is verified for one protocol: configurations, mapping, scopes, scenarios and mutants. See `defineModel`. */
 export interface Model extends ChecksBySetup {
+  /** The name in reports and in saved event lists. */
   readonly name: string;
   /** Where the specification and the implementation are, if they are not beside the model file. */
   readonly files?: ModelFiles;
@@ -190,6 +193,7 @@ export interface Model extends ChecksBySetup {
   readonly recorded?: Recorded;
   /** The configurations to model-check. `verify` checks one named `...Large.cfg` only with `--thorough`. */
   readonly configs: readonly ModelConfig[];
+  /** Translates worlds and events to the states and actions of the specification. */
   readonly mapping: Mapping;
   /** Mappings to further modules. Replay checks them in the same runs as `mapping`. */
   readonly mappings?: readonly FurtherMapping[];
@@ -240,6 +244,7 @@ export interface Model extends ChecksBySetup {
   readonly refine: RefineScope;
   /** Further scopes, since no small scope covers everything. `...Large.cfg` runs only with `--thorough` or `lockstep refine`. */
   readonly refineAlso?: readonly RefineScope[];
+  /** How the protocol runs as a real cluster. */
   readonly run?: RunScope;
   /** The sequential object that client histories must be linearizable against, if the protocol has one. */
   // biome-ignore lint/suspicious/noExplicitAny: each object has state, input and output types of its own.
@@ -257,6 +262,7 @@ export interface Model extends ChecksBySetup {
   };
   /** Scripted runs in the replay scope, with their expected results. */
   readonly scenarios?: readonly Scenario[];
+  /** The bugs that the checks must detect. */
   readonly mutants: readonly Mutant[];
   /**
    * Whether the score of the automatic mutants must reach its minimum, or is only reported. Default: `required`. `verify`

@@ -181,11 +181,15 @@ export interface SoakBounds<Setting = Any> {
   readonly messagesPerOperation?: Bound<Setting>;
   /** The same during a fault in `survives` and the recovery from it. */
   readonly messagesPerOperationWithFault?: Bound<Setting>;
+  /** The size of all messages, divided by the successes, without faults. */
   readonly bytesPerOperation?: Bound<Setting>;
+  /** The same during a fault in `survives` and the recovery from it. */
   readonly bytesPerOperationWithFault?: Bound<Setting>;
   /** The message rate during a fault in `recoversFrom`. */
   readonly messagesPerTickInOutage?: Bound<Setting>;
+  /** The message rate after the load has ended and the cluster has settled. */
   readonly messagesPerTickAtRest?: Bound<Setting>;
+  /** The calls that are still unanswered then. */
   readonly openCallsAtRest?: Bound<Setting>;
   /**
    * The factor by which the states of all nodes grow between the first and the last calm phase. The load's data must
@@ -219,6 +223,7 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   readonly draw?: (fc: typeof fastCheck) => Arbitrary<Setting>;
   /** Creates mutable data for one run, which the load, the operator and the checks share. */
   readonly memory?: (setting: Setting) => Memory;
+  /** Builds the nodes of a run. */
   readonly cluster: (setting: Setting) => Protocol;
   /** The nodes that get lasting faults. Default: those that are not clients, or all if there are none. */
   readonly servers?: PerSetting<Setting, readonly NodeId[]>;
@@ -248,6 +253,7 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   /** The operations that each client performs at the end. Each is repeated until it succeeds. */
   readonly finalReads?: (view: SoakClientView<Setting, Memory>) => readonly unknown[];
 
+  /** The faults of the transient phase. */
   readonly faults?: TransientFaults<Setting>;
   /** Lasting faults during which the service must continue. */
   readonly survives?: LastingFaults<Setting, Memory>;
@@ -256,7 +262,9 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   /** If given, even empty, further runs put the protocol through the stress conditions. */
   readonly stress?: Stress<Setting>;
 
+  /** The limits on what the soak measures. */
   readonly bounds: SoakBounds<Setting>;
+  /** Properties of the whole cluster. */
   readonly checks?: readonly SoakCheck<Setting, Memory>[];
   /** Default: the model's `object`. */
   readonly object?: PerSetting<Setting, SequentialObject<Any, Any, Any> | Waiver>;

@@ -1,11 +1,11 @@
-/** Every public name of the last release, as promises/released.json records it, is still there. Other tests check what each does. */
+/** Every public name of the last release, as public-names/released.json records it, is still there. Other tests check what each does. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { root } from '../scripts/repository.ts';
-import { type Surface, surfaceOf } from './promises/surface.ts';
+import { type Surface, surfaceOf } from './public-names/surface.ts';
 
 const released: Surface = JSON.parse(
-  readFileSync(new URL('promises/released.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('public-names/released.json', import.meta.url), 'utf8'),
 );
 
 function missing(before: Surface, now: Surface): readonly string[] {

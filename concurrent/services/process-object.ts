@@ -71,6 +71,13 @@ function handle(world: World, own: Process, kind: string, [error, promise]: unkn
   return true;
 }
 
+/** The top level of the running program has thrown, so Node would end it. */
+export function failProgram({ process: own }: World, error: unknown): void {
+  if (own.handle?.('uncaught exception', error)) return;
+  own.handled = { error, finding: uncaught('uncaught exception', error) };
+  process.exit(1);
+}
+
 /** It throws, because nothing else stops the code that follows the call. */
 function exit({ world, faults }: Simulation, code: unknown): never {
   const own = world.process;

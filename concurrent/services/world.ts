@@ -26,7 +26,7 @@ export class Process implements Life {
   readonly properties: Record<string, unknown> = {};
   /** Only a process that runs a file has one. */
   handle: Life['handle'];
-  /** The last error that its handlers took. */
+  /** Its last uncaught error. */
   handled: { readonly error: unknown; readonly finding: Finding } | undefined;
   /** Set by `process.exit`, which throws the error. */
   exit: { readonly error: Error; readonly isSuccess: boolean } | undefined;

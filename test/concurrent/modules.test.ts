@@ -198,6 +198,14 @@ test('a start waits for the last port of a server, and not for a worker', async 
   );
 });
 
+test('a top-level await may last for ever, and may fail late', async () => {
+  const looping = (body: string) =>
+    checkServer(`import { createRequire } from 'module'; const require = createRequire(import.meta.url);
+      let wake; ${serving('wake() ?? 1')} for (;;) { await new Promise((go) => wake = go); ${body} }`);
+  expect(summary(await looping(''))).toBe('[ok]');
+  expect(summary(await looping('null.x'))).toMatch(/^\[violation].*server.js:2: TypeError/s);
+});
+
 const thrown = 'void setImmediate(() => null.x) ?? 1';
 test.each([
   [serving(thrown), /^\[violation].*TypeError/s],

@@ -67,10 +67,14 @@ export class Loader {
     this.#global = realm.globalObject();
   }
 
-  /** Evaluates the entry, and returns its exports. */
-  async run(): Promise<{ readonly exports: unknown }> {
-    const linked = await this.#import(this.#entry);
-    return { exports: linked.generator ? linked.namespace : linked.namespace.default };
+  /** Those of the entry, once it has begun to run. */
+  get exports(): unknown {
+    const { generator, namespace } = this.#linked.get(this.#entry) ?? {};
+    return generator ? namespace : namespace?.default;
+  }
+
+  run(): Promise<unknown> {
+    return this.#import(this.#entry);
   }
 
   async #import(path: string): Promise<Linked> {

@@ -1,7 +1,7 @@
 /**
- * Starts a host from a file, as `node server.js` would. Such a program does not say when it is ready, and may listen long
- * after its modules have been evaluated. So a warm-up run counts the ports that it opens, and later starts wait for as many.
- * A worker, which opens none, is not waited for, so its first steps are scheduled with the calls.
+ * Starts a host from a file, as `node server.js` would. Such a program does not say when it is ready.
+ * It may listen long after its modules have been evaluated, or await a loop at the top level for ever. So a warm-up run observes
+ * how it starts, and later starts wait for just that. The first jobs of a worker are then scheduled with the calls.
  */
 import { Server } from 'node:net';
 import { dirname, resolve } from 'node:path';
@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { Control } from '../../control/control.ts';
 import { around } from '../../control/globals.ts';
 import { callingFile } from '../../control/source-line.ts';
+import { failProgram } from '../process-object.ts';
 import type { World } from '../world.ts';
 import { Loader } from './loader.ts';
 import { Realm } from './realm.ts';
@@ -17,11 +18,17 @@ import { Sources } from './sources.ts';
 /** In virtual time. */
 const startMillisMax = 10_000;
 
+/** How far a program has got. */
+interface Progress {
+  ports: number;
+  isEvaluated: boolean;
+}
+
 export class Programs {
   readonly #control: Control;
   readonly #sources: Sources;
   /** By the file and the position of the host, and by the file alone. */
-  readonly #portCounts = new Map<string, number>();
+  readonly #goals = new Map<string, Progress>();
   readonly #onListening = new WeakMap<object, () => void>();
 
   constructor(control: Control) {
@@ -53,26 +60,32 @@ export class Programs {
   /** The function that starts the run's host number `position`. */
   main(world: World, path: string, position: number): () => Promise<unknown> {
     const { recording } = world.parts;
-    const counts = this.#portCounts;
+    const goals = this.#goals;
     const key = `${position} ${path}`;
-    const isWarmUp = !counts.has(key) && !recording.isCreated;
-    if (isWarmUp) counts.set(key, 0);
+    const isWarmUp = !goals.has(key) && !recording.isCreated;
+    const goal = isWarmUp
+      ? { ports: Infinity, isEvaluated: false }
+      : (goals.get(key) ?? goals.get(path) ?? { ports: 0, isEvaluated: true });
     recording.isWarmUp ||= isWarmUp;
     const realm = world.test.own(Realm, () => this.#control.outside(() => new Realm(world)));
     return async () => {
-      const expected = isWarmUp ? Infinity : (counts.get(key) ?? counts.get(path) ?? 0);
-      let [ports, onReady] = [0, (): void => {}];
-      this.#onListening.set(world.process, () => {
-        if (++ports >= expected) onReady();
-        if (isWarmUp) counts.set(key, ports).set(path, ports);
-      });
-      const { exports } = await new Loader(world, this.#sources, realm, path).run();
-      if (ports >= expected) return exports;
-      await new Promise<void>((ready) => {
-        const timer = setTimeout(ready, startMillisMax);
-        onReady = () => ready(clearTimeout(timer));
-      });
-      return exports;
+      const progress = { ports: 0, isEvaluated: false };
+      const isObserved = isWarmUp && !goals.has(key);
+      if (isObserved) goals.set(key, progress).set(path, progress);
+      let onReady = (): void => {};
+      this.#onListening.set(world.process, () => ++progress.ports >= goal.ports && onReady());
+      const loader = new Loader(world, this.#sources, realm, path);
+      const evaluation = loader.run().finally(() => Object.assign(progress, { isEvaluated: true }));
+      if (goal.isEvaluated) await evaluation;
+      else evaluation.catch((error) => failProgram(world, error));
+      if (progress.ports < goal.ports)
+        await new Promise<void>((ready) => {
+          const timer = setTimeout(ready, startMillisMax);
+          onReady = () => ready(clearTimeout(timer));
+        });
+      // What follows may depend on the hosts that start later.
+      if (isObserved) goals.set(key, { ...progress }).set(path, { ...progress });
+      return loader.exports;
     };
   }
 }

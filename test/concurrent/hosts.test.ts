@@ -11,7 +11,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import type { Env, HostFault } from '../../concurrent/concurrent.ts';
 import { idempotencyTest } from '../../examples/services/idempotency.ts';
-import { check, expectBugAndFix, simulate, sleep, summary } from './support.ts';
+import { check, contentOf, expectBugAndFix, simulate, sleep, summary } from './support.ts';
 
 const echo = () =>
   net.createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);
@@ -31,11 +31,9 @@ test('the HTTP example has the report that the manual shows, and its fix passes'
 test('a token of version 1 repeats its run with a fault, step for step', async () => {
   const replay =
     'bcwxCgJRDEXRvQTLEH5eIupaQoopnmAzjH6mcPdi_4vbnOKW6xV33B5aVa5ybF_Rksu5v94npbu1CgvXiqXm6tEqE9Pp9g_PYeMz6JaEOWEgLGYwzBmGmUxzpkH6Bw';
-  expect(await check({ ...idempotencyTest(false), replay })).toMatchObject({
-    kind: 'not linearizable',
-    rows: 28,
-    token: replay,
-  });
+  const result = await check({ ...idempotencyTest(false), replay });
+  expect(result).toMatchObject({ kind: 'not linearizable', rows: 28 });
+  expect(contentOf(result.token)).toBe(contentOf(replay));
 });
 
 test('HTTP and fetch give the same results as without the simulation', async () => {

@@ -7,7 +7,7 @@ import { checkConcurrent, type Env, unique } from '../../concurrent/concurrent.t
 import { shortened } from '../../concurrent/services/databases/sql-text.ts';
 import { isInstalled, startPostgres } from '../../scripts/dev/bench/databases.ts';
 import { count, serve, url } from './servers.ts';
-import { check, simulate, sleep, summary } from './support.ts';
+import { check, contentOf, simulate, sleep, summary } from './support.ts';
 
 async function connect(to = url): Promise<pg.Client> {
   const client = new pg.Client(to).on('error', () => {});
@@ -201,14 +201,11 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
       const { n } = (await client.query('table c')).rows[0];
       return client.query('update c set n = $1', [n + 1]).then(() => n + 1);
     };
-    const report = await count({ reset }, open, {
-      replay:
-        'TYfBCYAwEAR7yftY2FUTreW4h5CtwP5BzMvHMDPJGJ1UZCaj3XO2yKqKTP22oj18ZIIWaOLrzYKs5d3CYWI3l7uJYaFbGCZOa3G1egE',
-    });
+    const replay =
+      'TYfBCYAwEAR7yftY2FUTreW4h5CtwP5BzMvHMDPJGJ1UZCaj3XO2yKqKTP22oj18ZIIWaOLrzYKs5d3CYWI3l7uJYaFbGCZOa3G1egE';
+    const report = await count({ reset }, open, { replay });
     expect(report).toMatch(/^\[violation]/);
-    expect(report).toContain(
-      'TYfBCYAwEAR7yftY2FUTreW4h5CtwP5BzMvHMDPJGJ1UZCaj3XO2yKqKTP22oj18ZIIWaOLrzYKs5d3CYWI3l7uJYaFbGCZOa3G1egE',
-    );
+    expect(contentOf(/replay: '(.*)'/.exec(report)?.[1])).toBe(contentOf(replay));
   });
 
   test('by default the search ends in time, and says how far it got', async () => {

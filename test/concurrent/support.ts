@@ -1,5 +1,7 @@
 /** What the tests of `lockstep/concurrent` share. */
+
 import { fileURLToPath } from 'node:url';
+import { inflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import {
@@ -53,4 +55,9 @@ export async function expectBugAndFix<T>(
   );
   expect(summary(await checkConcurrent({ ...example(true), runs: result.runs + 20 }))).toBe('[ok]');
   return result.story!;
+}
+
+/** The calls and steps of a token, however it was compressed. */
+export function contentOf(token = ''): string {
+  return inflateRawSync(Buffer.from(token, 'base64url')).toString();
 }

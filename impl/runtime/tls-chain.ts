@@ -39,29 +39,32 @@ const [integerTag, extensionsTag] = [0x02, 0xa3];
 const serverAuth = '2b06010505070301';
 
 /** By identifier: whether an extension's value allows this place in the path, where the server's certificate is at 0. */
-const extensions: Readonly<Record<string, (value: Buffer, place: number) => boolean>> = {
-  // Key usage: the first bit is digitalSignature. `checkIssued` covers that of issuers.
-  '551d0f': (bits, place) => place > 0 || (bits[1] ?? 0) >= 0x80,
-  // Alternative names, which `certified` checks, and policies, of which any will do.
-  '551d11': () => true,
-  '551d20': () => true,
-  // Basic constraints: the number of intermediate certificates that may follow.
-  '551d13': (fields, place) =>
-    itemsOf(fields).every(
-      ({ tag, content }) => tag !== integerTag || place - 1 <= Number.parseInt(hexOf(content), 16),
-    ),
-  // Name constraints are not evaluated, so they must not be passed over.
-  '551d1e': () => false,
-  // Extended key usage.
-  '551d25': (purposes) => itemsOf(purposes).some(({ content }) => hexOf(content) === serverAuth),
-};
+const extensions = new Map(
+  Object.entries<(value: Buffer, place: number) => boolean>({
+    // Key usage: the first bit is digitalSignature. `checkIssued` covers that of issuers.
+    '551d0f': (bits, place) => place > 0 || (bits[1] ?? 0) >= 0x80,
+    // Alternative names, which `certified` checks, and policies, of which any will do.
+    '551d11': () => true,
+    '551d20': () => true,
+    // Basic constraints: the number of intermediate certificates that may follow.
+    '551d13': (fields, place) =>
+      itemsOf(fields).every(
+        ({ tag, content }) =>
+          tag !== integerTag || place - 1 <= Number.parseInt(hexOf(content), 16),
+      ),
+    // Name constraints are not evaluated, so they must not be passed over.
+    '551d1e': () => false,
+    // Extended key usage.
+    '551d25': (purposes) => itemsOf(purposes).some(({ content }) => hexOf(content) === serverAuth),
+  }),
+);
 
 function permitsUse({ raw }: X509Certificate, place: number): boolean {
   const list = itemsOf(contentAt(raw, 0, 0)).find(({ tag }) => tag === extensionsTag);
   return itemsOf(contentAt(list?.content ?? none, 0)).every(({ content }) => {
     const count = itemsOf(content).length;
     const isCritical = count === 3 && contentAt(content, 1)[0] !== 0;
-    const permits = extensions[hexOf(contentAt(content, 0))];
+    const permits = extensions.get(hexOf(contentAt(content, 0)));
     return permits?.(contentAt(content, count - 1, 0), place) ?? !isCritical;
   });
 }

@@ -17,6 +17,8 @@ const neverEvaluated: Readonly<Record<Requirement, string>> = {
   recoveryMillis: 'recoveryMillis was never checked, because a fault of the test never ended.',
 };
 
+const neverChanged = 'spec.observe never returned a changed variable, so no step was checked.';
+
 const remarksMax = 10;
 
 export class Accounts {
@@ -25,6 +27,7 @@ export class Accounts {
   /** The declared faults by their names, with the number of runs that declared each. */
   readonly #faults = new Map<string, { readonly kind: string; readonly runs: number }>();
   readonly #remarks = new Set<string>();
+  readonly #actions = new Set<string>();
   #runs = 0;
   #hasRace = false;
   #hasSuccess = false;
@@ -33,11 +36,12 @@ export class Accounts {
     this.#test = test;
   }
 
-  add({ tried, declaredFaults, remarks, hasRace, hasSuccess }: Recording): void {
+  add({ tried, declaredFaults, declaredActions, remarks, hasRace, hasSuccess }: Recording): void {
     this.#runs++;
     this.#hasRace ||= hasRace;
     this.#hasSuccess ||= hasSuccess;
     for (const name of tried) this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+    for (const name of declaredActions) this.#actions.add(name);
     for (const remark of remarks) if (this.#remarks.size < remarksMax) this.#remarks.add(remark);
     for (const [name, kind] of declaredFaults)
       this.#faults.set(name, { kind, runs: (this.#faults.get(name)?.runs ?? 0) + 1 });
@@ -70,6 +74,8 @@ export class Accounts {
     const untried = this.#untried().map(([name]) => name);
     if (untried.length > 0)
       remarks.push(`replay makes one run, which did not check ${untried.join(', ')}.`);
+    const untaken = [...this.#actions].filter((name) => !this.#counts.has(`action ${name}`));
+    if (untaken.length > 0) remarks.push(`No run was seen to take ${untaken.join(', ')}.`);
     const isStated = this.#requirements.some((name) => name !== 'finalCalls');
     if (!isStated && !this.#counts.has('env.assert'))
       remarks.push(
@@ -100,8 +106,9 @@ export class Accounts {
       ([, { kind, runs }]) => runs > 1 || this.#runs === 1 || !injected.has(kind),
     );
     const advice = faultsMax === 0 ? 'faultsMax is 0.' : 'Do the calls use it? If so, raise runs.';
+    const texts = { ...neverEvaluated, ...(this.#test.spec?.observe && { spec: neverChanged }) };
     return [
-      ...this.#requirements.map((name) => [name, neverEvaluated[name]] as const),
+      ...this.#requirements.map((name) => [name, texts[name]] as const),
       ...[...methods].map((type) => [`${type}()`, `${type} was never called.`] as const),
       ...required.map(([name]) => [name, `The ${name} was never injected. ${advice}`] as const),
     ];

@@ -159,6 +159,7 @@ export function checkTest(test: Test): void {
   if (test.spec !== undefined) {
     checkOptions(test.spec, {
       file: ['a path', isString],
+      observe: aFunction,
       unlogged: ['a list of action names', listOf(isString)],
       unloggedMax: atLeast(0),
     });

@@ -254,6 +254,22 @@ test.runIf(isWhole).each([
   expect(succeed(folder, process.execPath, 'host.cjs')).toContain('port 80');
 });
 
+test.runIf(isWhole)('spec.observe works in the package, imported and required', () => {
+  const folder = join(home, 'tarball');
+  const file = JSON.stringify(join(root, 'test/concurrent/specs/Stock.tla'));
+  const body = `checkConcurrent({
+    create: () => ({ left: 2, sold: [], async buy(buyer) { this.left--; this.sold.push(buyer); } }),
+    calls: { buy: { client } },
+    spec: { file: ${file}, observe: ({ left, sold }) => ({ left, sold }) },
+  }).then(({ story }) => console.log(story));`;
+  write(folder, {
+    'shop.mjs': `import { checkConcurrent, client } from 'lockstep/concurrent'; ${body}`,
+    'shop.cjs': `const { checkConcurrent, client } = require('lockstep/concurrent'); ${body}`,
+  });
+  for (const name of ['shop.mjs', 'shop.cjs'])
+    expect(succeed(folder, process.execPath, name)).toMatch(/left > 0.*before shop\..js:2\./s);
+});
+
 describe.runIf(isWhole)('a bundled protocol, copied into an empty project', () => {
   const folder = () => join(home, 'copy');
   const lockstep = (...words: string[]) =>

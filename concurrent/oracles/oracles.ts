@@ -33,15 +33,19 @@ export async function openOracles(test: Test): Promise<Oracles> {
   return {
     check(recording) {
       const { finding, open } = recording;
+      if (finding !== undefined && (recording.isOverruled || !spec?.observe)) return finding;
+      // A forbidden step comes before its consequences, but a limit of its search must hide none of them.
+      const ofSpec = checkTrace?.(recording);
+      if (ofSpec?.verdict === 'violation') return ofSpec;
       if (finding !== undefined) return finding;
       const object = objectOf(recording);
       if (recording.trace.length > 0) recording.tried.add('spec');
       if (object && recording.history.some(({ outcome }) => outcome === 'ok'))
         recording.tried.add('object');
       return (
-        checkTrace?.(recording) ??
         (object && checkHistory(recording, object)) ??
-        (open.size > 0 ? checkWaiting(recording, object) : recording.limit)
+        (open.size > 0 ? checkWaiting(recording, object) : recording.limit) ??
+        ofSpec
       );
     },
     mayWait: (recording) => checkWaiting(recording, objectOf(recording)) === undefined,

@@ -1,14 +1,11 @@
-/**
- * The oracles that need the TLA+ engine. Under Jest, data from the test may belong to another realm than this module, so
- * it is rebuilt here first.
- */
+/** The oracles that need the TLA+ engine. */
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { types } from 'node:util';
 import { type TlaInput, tlaObject } from '../../harness/conformance/model/tla-object.ts';
 import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
 import { locateModule, readSource } from '../../harness/files.ts';
 import { loadFor } from '../../harness/project-paths.ts';
+import type { LoadedSpec } from '../../harness/tla/engine.ts';
 import type { Spec, State } from '../../harness/tla/spec.ts';
 import { toPlain } from '../../harness/tla/values/convert.ts';
 import { show } from '../../harness/tla/values/print.ts';
@@ -17,14 +14,8 @@ import { validate } from '../../harness/validation/trace/validate.ts';
 import { type Finding, unknown, violation } from '../finding.ts';
 import type { Test } from '../options.ts';
 import type { Recording } from '../run/recording.ts';
-
-function inThisRealm(value: unknown): unknown {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return Array.from(value, inThisRealm);
-  if (types.isSet(value)) return new Set(Array.from(value, inThisRealm));
-  if (types.isMap(value)) return new Map(inThisRealm([...value]) as [unknown, unknown][]);
-  return Object.fromEntries(inThisRealm(Object.entries(value)) as [string, unknown][]);
-}
+import { ObservationChecker } from './observations.ts';
+import { inThisRealm } from './realm.ts';
 
 /** `file` is a module with a .cfg of the same name, or a .cfg. It may be a path or a `file:` URL. */
 function openSpec(file: string): Promise<Spec> {
@@ -44,24 +35,36 @@ export async function openObject(file: string): Promise<AnyObject> {
 /** The limit on accepted traces that are remembered. Many schedules give the same trace. */
 const acceptedMax = 10_000;
 
-/** Returns a function that validates the lines of a trace. */
+type TraceChecker = (recording: Recording) => Finding | undefined;
+
+/** Returns a function that validates the observed states of a run, or else its recorded actions. */
 export async function openTraceChecker({
   file,
-  unlogged = [],
-  unloggedMax,
-}: NonNullable<Test['spec']>): Promise<(recording: Recording) => Finding | undefined> {
+  observe,
+  ...limits
+}: NonNullable<Test['spec']>): Promise<TraceChecker> {
   const spec = await openSpec(file);
-  const header = JSON.stringify({ trace: 'lockstep', version: 1, unlogged, unloggedMax });
+  const header = { trace: 'lockstep', version: 1, ...limits } as const;
+  const observations = observe && new ObservationChecker(spec as LoadedSpec, header);
+  const checkActions = actionChecker(spec, JSON.stringify(header));
+  return (recording) => {
+    if (spec.undecided.length > 0)
+      recording.remarks.push(
+        `A finite run cannot check ${spec.undecided.join(', ')} of ${spec.module}.`,
+      );
+    return observations ? observations.check(recording) : checkActions(recording);
+  };
+}
+
+function actionChecker(spec: Spec, header: string): TraceChecker {
   const accepted = new Set<string>();
-  return ({ trace: lines, remarks }) => {
+  return ({ trace: lines }) => {
     const text = [header, ...lines].join('\n');
     if (accepted.has(text)) return undefined;
-    const { failure, error, unchecked } = validate(spec, readTrace(text, spec, 'steps'));
+    const { failure, error } = validate(spec, readTrace(text, spec, 'steps'));
     if (error !== undefined) return unknown('spec', error);
     if (failure?.kind === 'evaluation') return unknown('spec', failure.story);
     if (failure !== undefined) return { ...violation('spec', failure.story), line: failure.line };
-    if (unchecked.length > 0)
-      remarks.push(`A finite run cannot check ${unchecked.join(', ')} of ${spec.module}.`);
     if (accepted.size < acceptedMax) accepted.add(text);
     return undefined;
   };

@@ -47,6 +47,8 @@ export function createEnv(
     },
     step(action, ...args) {
       if (recording.isClosed) return;
+      if (test.spec?.observe !== undefined)
+        return recording.refuse(new TypeError('give either spec.observe or env.step'));
       // Line 1 of a trace is its header.
       const line =
         test.spec === undefined

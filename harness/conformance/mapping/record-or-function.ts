@@ -11,8 +11,16 @@ import { abstractionOf } from './dictionary.ts';
 
 /** One remark for each variable that contains such an object. */
 export function remarksOnRecords(spec: Spec, mapping: Mapping, world: World): readonly string[] {
+  return remarksOnObjects(spec, plainOf(mapping, world));
+}
+
+/** The same for the values of the variables. */
+export function remarksOnObjects(
+  spec: Spec,
+  values: Readonly<Record<string, unknown>>,
+): readonly string[] {
   const isModelValue = (name: string) => spec.toValue(name) instanceof ModelValue;
-  return Object.entries(plainOf(mapping, world)).flatMap(([variable, plain]) => {
+  return Object.entries(values).flatMap(([variable, plain]) => {
     const keys = suspectIn(plain, isModelValue);
     if (keys === undefined) return [];
     const names = `${keys.join(', ')} ${keys.length === 1 ? 'is a model value' : 'are model values'}`;

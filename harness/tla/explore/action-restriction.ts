@@ -62,6 +62,15 @@ export function restrictedPredicate(
   ).cut(next);
 }
 
+/** Like `restricted`, with another definition in place of the action's. */
+export function restrictedToVariant(
+  next: Expr,
+  action: Definition,
+  variant: Definition,
+): Expr | undefined {
+  return new Restrictor(action, variant).cut(next);
+}
+
 /** The action with `parameter = given` before its body, for each argument that is known. */
 function narrowed(action: Definition, known: readonly (Expr | undefined)[]): Definition {
   const { span } = action;

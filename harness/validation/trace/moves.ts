@@ -62,6 +62,8 @@ export class Moves {
   readonly counts = { explained: 0, states: 0, widest: 0 };
   /** The event that was tried last. */
   tried: TraceEvent | undefined;
+  /** The state whose steps were computed last. */
+  expanded: State | undefined;
   /** Whether the limit on unlogged steps has stopped a search that still found new states. */
   isCutShort = false;
   /** The first event that the specification took only with other types than the likeliest. */
@@ -86,13 +88,22 @@ export class Moves {
     return [...new Map(all.map((candidate) => [keyOf(candidate), candidate])).values()];
   }
 
+  /** `undefined` stands for every action. */
+  get #unlogged(): readonly (string | undefined)[] {
+    return this.trace.header.unlogged ?? (this.trace.isObserved ? [undefined] : []);
+  }
+
+  get unloggedMax(): number {
+    return this.#unlogged.length === 0 ? 0 : (this.trace.header.unloggedMax ?? unloggedMaxDefault);
+  }
+
   /** Extends a layer by the states that a bounded number of unlogged steps reach. */
-  withUnlogged(layer: readonly Candidate[]): readonly Candidate[] {
-    const { unlogged = [], unloggedMax = unloggedMaxDefault } = this.trace.header;
+  withUnlogged(layer: readonly Candidate[], steps = this.unloggedMax): readonly Candidate[] {
+    const unlogged = this.#unlogged;
     if (unlogged.length === 0) return layer;
     const known: Layer = new Map(layer.map((candidate) => [keyOf(candidate), candidate]));
     let outermost = layer;
-    for (let step = 0; step < unloggedMax && outermost.length > 0; step++) {
+    for (let step = 0; step < steps && outermost.length > 0; step++) {
       const size = known.size;
       for (const from of outermost) {
         for (const name of unlogged) this.#takeUnlogged(known, from, name);
@@ -100,15 +111,20 @@ export class Moves {
       }
       outermost = [...known.values()].slice(size);
     }
-    this.isCutShort ||= outermost.length > 0;
+    this.isCutShort ||= steps === this.unloggedMax && outermost.length > 0;
     return [...known.values()];
   }
 
-  #takeUnlogged(into: Layer, from: Candidate, name: string): void {
+  #takeUnlogged(into: Layer, from: Candidate, name: string | undefined): void {
     this.#count();
-    const unknown = unknownArguments(this.spec, name);
-    for (const { state, args } of this.spec.inferredSuccessors(name, unknown, from.state))
-      this.#add(into, from, { state, by: [{ name, args }] }, undefined);
+    const { spec } = this;
+    this.expanded = from.state;
+    const steps =
+      name === undefined
+        ? spec.successors(from.state)
+        : spec.inferredSuccessors(name, unknownArguments(spec, name), from.state);
+    for (const { state, action, args } of steps)
+      this.#add(into, from, { state, by: [{ name: name ?? action, args }] }, undefined);
   }
 
   /** The next layer, by the one event or else by all that may come next. Empty if no candidate can take one. */
@@ -127,6 +143,7 @@ export class Moves {
   #stepsOf(event: TraceEvent, state: State): readonly Taken[] {
     this.#count();
     this.tried = event;
+    this.expanded = state;
     const attempt = (reading: TraceEvent): readonly Taken[] | EvaluationError =>
       orError(() => stepsOf(this.spec, this.trace, reading, state));
     let found = attempt(event);
@@ -212,6 +229,7 @@ export class Moves {
     const { spec, trace, states } = renewal.renew(candidates.map(({ state }) => state));
     this.spec = spec;
     this.trace = trace;
+    this.expanded = undefined;
     for (const [i, candidate] of candidates.entries()) candidate.state = states[i] as State;
     return true;
   }

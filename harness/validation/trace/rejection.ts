@@ -12,6 +12,7 @@ import { show } from '../../tla/values/print.ts';
 import { nextEvents } from './event-order.ts';
 import { type Mismatch, mismatches, withLogged } from './logged.ts';
 import type { Candidate, Fault } from './moves.ts';
+import { nearestAction } from './nearest-action.ts';
 import { beginsLate } from './start-states.ts';
 import { stepsOf, take, unknownArguments } from './steps.ts';
 import { type LoggedAction, placeOf, showLogged, type Trace, type TraceEvent } from './trace.ts';
@@ -39,6 +40,7 @@ export function reportRejection(
   const [event] = refused;
   if (end === undefined || event === undefined) return reportInitialMismatch(spec, trace);
   const frontier = layer.filter((candidate) => candidate.cut.key === end.cut.key);
+  if (trace.isObserved) return reportChange(spec, trace, frontier, event);
   const context =
     event.file === undefined ? undefined : mergedContext(trace, end, refused, isExhaustive);
   const found = isExhaustive ? '' : ' that was tried';
@@ -72,6 +74,51 @@ export function reportRejection(
     ...(event.actions?.[0] === undefined ? {} : { name: event.actions[0].name }),
     frontier: states.map(({ state, actions }) => ({ state: stateText(spec, state), actions })),
   };
+}
+
+/** The report is written when it is read, because shrinking rejects many traces and shows one. */
+function reportChange(
+  spec: Spec,
+  trace: Trace,
+  frontier: readonly Candidate[],
+  event: TraceEvent,
+): TraceFailure {
+  const states = frontier.map(({ state }) => state);
+  const before = states[0] as State;
+  const start = frontier[0]?.cut.size === 0 ? ' from an initial state' : '';
+  const summary = `${spec.module} does not allow the change${start} to ${placeOf(event, trace.file)}`;
+  return {
+    kind: 'rejected',
+    summary,
+    ...locationOf(event),
+    get story(): string {
+      const found = orError(() => nearestAction(spec, states, event));
+      const nearest = found instanceof EvaluationError ? undefined : found;
+      const changes = differences(spec, [before, withLogged(event.after, before) ?? before]).map(
+        ({ path, values }) => `${path}: ${values.map(cut).join(' -> ')}`,
+      );
+      const conjunct = falsehoodText(nearest?.falsehood);
+      return paragraphs([
+        [`${summary}:`, ...changes].join('\n  '),
+        nearest &&
+          `The nearest action is ${cut(showLogged(nearest.action))}${conjunct ? `, in which this is false:\n${conjunct}` : '.'}`,
+        `The state before it:\n${stateText(spec, nearest?.from ?? before)}`,
+      ]);
+    },
+  };
+}
+
+/** Reports an invariant that is false in a logged state, whatever led there. */
+export function reportObservedInvariant(trace: Trace, fault: Fault): TraceFailure {
+  const { spec, kind, name, state, event } = fault;
+  const summary = describeFault(trace, fault);
+  const report = paragraphs([`${summary}.`, falsehoodText(spec.explainInvariant(name, state))]);
+  return { kind, summary, story: report, ...locationOf(event), name };
+}
+
+function falsehoodText(falsehood: Falsehood | undefined): string | undefined {
+  const { conjunct, at, because } = conjunctOf(falsehood);
+  return conjunct && [`${conjunct}  (${at})`, ...new Set(because)].join('\n  ');
 }
 
 /** The first reading of the event whose types the specification can evaluate. */
@@ -246,13 +293,12 @@ export function reportFault(trace: Trace, fault: Fault, certainty: string): Trac
     kind === 'invariant'
       ? spec.explainInvariant(name, state)
       : before && spec.explainStepProperty(name, before, state);
-  const { conjunct, at, because } = conjunctOf(falsehood);
   return {
     kind,
     summary,
     story: paragraphs([
       `${summary}.`,
-      conjunct === undefined ? undefined : [`${conjunct}  (${at})`, ...because].join('\n  '),
+      falsehoodText(falsehood),
       certainty,
       before === undefined
         ? stateText(spec, state)

@@ -38,7 +38,10 @@ export function stepsOf(
   const fits = fitting(trace, event, before);
   const { actions } = event;
   if (actions === undefined) {
-    const any = spec.successors(before).map(({ action, args, state }) => ({
+    const wanted = trace.isObserved ? withLogged(event.after, before) : undefined;
+    const changed = wanted?.flatMap((value, i) => (value === before[i] ? [] : [i]));
+    const steps = changed ? spec.successorsChanging(before, changed) : spec.successors(before);
+    const any = steps.map(({ action, args, state }) => ({
       state,
       by: [{ name: action, args }],
     }));

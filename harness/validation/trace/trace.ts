@@ -80,6 +80,8 @@ export interface Trace {
   readonly doubt?: (failed?: TraceEvent) => string | undefined;
   readonly rivals?: readonly Rival[];
   readonly renewal?: Renewal;
+  /** The events are successive states, whose steps are inferred. Unless the header lists them, all actions may be unlogged. */
+  readonly isObserved?: boolean;
   /** The known part of the initial state. */
   readonly initial: readonly Logged[];
   /** By position of the variable: whether it is never logged. */

@@ -1,6 +1,6 @@
 /**
  * Trace validation: which search runs, and what its outcome means. A trace with one order and a known start must keep
- * the invariants and properties on every behaviour that explains it (search.ts). Where the order or the start is open,
+ * the invariants and properties on every behaviour that explains it (search.ts). Where the order, the start or the actions are open,
  * one such behaviour is enough, because the system may have taken it, so the search for a witness runs first
  * (witness.ts).
  */
@@ -164,8 +164,9 @@ function outcomeOf(moves: Moves): Outcome {
     if (error === timeIsUp)
       return { verdict: 'unknown', error: 'the time limit was reached', ...stuck };
     if (!(error instanceof EvaluationError)) throw error;
-    const { spec, trace, tried } = moves;
+    const { spec, trace, tried, expanded } = moves;
     error.span ??= spec.actions.get(tried?.actions?.[0]?.name ?? '')?.span;
+    error.span ??= expanded && spec.spanOfError(error, expanded);
     const outcome = failed(
       trace,
       evaluationFailure(error, tried),
@@ -181,7 +182,7 @@ function outcomeOf(moves: Moves): Outcome {
 }
 
 function isOpen(trace: Trace): boolean {
-  return trace.sequences !== undefined || beginsLate(trace);
+  return trace.sequences !== undefined || trace.isObserved === true || beginsLate(trace);
 }
 
 /** What stopped the search for a witness. */
@@ -256,8 +257,9 @@ function saysNothing({ events }: Trace): boolean {
 }
 
 function evaluationFailure(error: EvaluationError, event: TraceEvent | undefined): TraceFailure {
-  const { file, line, column } = error.span ?? { file: '?', line: 0, column: 0 };
-  const summary = `evaluation error in the specification at ${file}:${line}:${column}: ${error.message.split('\n')[0]}`;
+  const { span } = error;
+  const at = span === undefined ? '' : ` at ${span.file}:${span.line}:${span.column}`;
+  const summary = `evaluation error in the specification${at}: ${error.message.split('\n')[0]}`;
   const report = `${summary}\n${error.message}`;
   return {
     kind: 'evaluation',

@@ -75,11 +75,15 @@ function nextCandidate(moves: Moves, choice: Choice): Candidate | undefined {
   const { from } = choice;
   if (choice.waiting.length > 0 || from === undefined) return choice.waiting.pop();
   const events = nextEvents(moves.trace, from.cut);
-  const rounds = (moves.trace.header.unlogged ?? []).length === 0 ? 1 : 2;
+  const { unloggedMax, trace } = moves;
+  // Where any action may be unlogged, each further step multiplies the work.
+  const fewer = (trace.isObserved ? [0, 1, 2] : [0]).filter((steps) => steps < unloggedMax);
+  const rounds = fewer.length + 1;
   while (choice.waiting.length === 0 && choice.ways < rounds * events.length) {
     const way = choice.ways++;
     const found = orError(() => {
-      const sources = way < events.length ? [from] : moves.withUnlogged([from]).slice(1);
+      const steps = fewer[Math.floor(way / events.length)] ?? unloggedMax;
+      const sources = steps === 0 ? [from] : moves.withUnlogged([from], steps).slice(1);
       return moves.after(sources, events[way % events.length]);
     });
     // An action need not have a value in an order that did not happen.

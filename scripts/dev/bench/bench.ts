@@ -22,6 +22,7 @@ import { type Hunt, huntBugs } from './planted-bugs.ts';
 import { measurePorcupine, type PorcupineRow } from './porcupine.ts';
 import { measureQuickCheck } from './quick-mutants.ts';
 import { benchReading } from './reading.ts';
+import { benchServiceFlaws } from './service-flaws.ts';
 import { measureSoaks } from './soak.ts';
 import { measureSteps } from './steps.ts';
 import { measureStores } from './store.ts';
@@ -59,16 +60,22 @@ const asked = scriptCommand('bench', 'measure time and memory')
   .option('--keys <n>', 'growth: the size of the large store', positive, 100_000)
   .option('--bugs <n>', 'histories: mutants per protocol (default: all)', positive)
   .option('--events <n>', 'histories (default: 4000), fuzz: events per bug and seed', positive)
-  .option('--seed <n>', 'histories, fuzz: the first of the seeds, one for each run', positive, 1)
+  .option(
+    '--seed <n>',
+    'histories, fuzz, observe: the first of the seeds, one for each run',
+    positive,
+    1,
+  )
   .option(
     '--seconds <n>',
-    'fuzz: time per bug and seed (default: 30, or none with --events)',
+    'fuzz: time per bug and seed (default: 30, or none with --events); observe: 15',
     positive,
   )
   .option('--no-guided', 'fuzz: use only the random histories of replay')
   .parse();
 const names = asked.args;
 const options = asked.opts<Options>();
+const seeds = Array.from({ length: options.runs }, (_, run) => options.seed + run);
 
 const timeTitles = ['s', 'MB', 'TLC s', 'ratio'];
 const columns = [
@@ -260,8 +267,7 @@ function namedProtocols(): readonly string[] {
 /** `npm run bench -- histories raft saga` tests only the mutants of these protocols. */
 async function benchHistories(selected: (name: string) => boolean): Promise<void> {
   if (!selected('histories')) return;
-  const { bugs, events: eventsMax = 4000, runs, seed } = options;
-  const seeds = Array.from({ length: runs }, (_, run) => seed + run);
+  const { bugs, events: eventsMax = 4000 } = options;
   const hunts: Hunt[] = [];
   for (const protocol of namedProtocols()) {
     for await (const { bug, events } of huntBugs(protocol, { bugs, seeds, eventsMax })) {
@@ -305,13 +311,15 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
   growth: benchGrowth,
   histories: benchHistories,
   fuzz: async (selected) => {
-    const seeds = Array.from({ length: options.runs }, (_, run) => options.seed + run);
     const { events = Infinity, seconds = options.events ? Infinity : 30 } = options;
     const asked = { seeds, seconds, events, isGuided: options.guided };
     if (selected('fuzz')) await benchFuzz(names, asked);
   },
   concurrent: async (selected) => {
     if (selected('concurrent')) await benchConcurrent(options.runs);
+  },
+  observe: async (selected) => {
+    if (selected('observe')) await benchServiceFlaws(names, seeds, options.seconds);
   },
   soak: benchSoak,
   steps: async (selected) => {

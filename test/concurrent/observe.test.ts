@@ -1,0 +1,177 @@
+/** `spec.observe`: every change of the observed state is checked against a specification. */
+import { AsyncResource } from 'node:async_hooks';
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { client, type Env, type Options, type Result } from '../../concurrent/concurrent.ts';
+import { replicationTest } from '../../examples/replicated-service/test.ts';
+import { flawedReplica } from '../../scripts/dev/bench/service-flaws.ts';
+import { check, specFile, summary } from './support.ts';
+
+class Shop {
+  left = 2;
+  readonly sold: string[] = [];
+  readonly #authorize: () => Promise<void>;
+  readonly #isFixed: boolean;
+
+  constructor(env: Env, isFixed: boolean) {
+    this.#authorize = env.wrap('authorize', async () => {});
+    this.#isFixed = isFixed;
+  }
+
+  async buy(buyer: string): Promise<void> {
+    if (this.left === 0) return;
+    await this.#authorize();
+    if (this.#isFixed && this.left === 0) return;
+    this.left--;
+    this.sold.push(buyer);
+  }
+}
+
+function shop(
+  isFixed: boolean,
+  observe: (shop: Shop) => unknown = ({ left, sold }) => ({ left, sold }),
+): Options<Shop> {
+  return {
+    create: (env) => new Shop(env, isFixed),
+    calls: { buy: { client } },
+    spec: { file: specFile('Stock'), observe: observe as never, unloggedMax: 0 },
+  };
+}
+
+type Counter = { count: number | undefined };
+
+/** The counter takes these values in one turn, with an `await` after each. */
+function counting(
+  values: readonly (Counter['count'] | ((counter: Counter) => void))[],
+  spec: Partial<Options<Counter>['spec']> = {},
+): Promise<Result> {
+  return check<Counter & { wait(): unknown; run(): unknown }>({
+    create: (env) => ({
+      count: 0 as Counter['count'],
+      wait: () => env.work(),
+      async run(this: Counter) {
+        for (const value of values) {
+          if (typeof value === 'function') value(this);
+          else this.count = value;
+          await undefined;
+        }
+      },
+    }),
+    scenario: [[{ type: 'run' }], [{ type: 'wait' }]],
+    shrink: false,
+    spec: { file: specFile('Stride'), observe: ({ count }) => ({ count }), ...spec },
+  });
+}
+
+const single = { unloggedMax: 0 };
+
+test('a rejection names the nearest action, its false conjunct and the line, as in the guide', async () => {
+  const { story = '', token = '', ...result } = await check(shop(false));
+  expect(result).toMatchObject({ verdict: 'violation', kind: 'spec', calls: 3 });
+  expect(story).toMatch(/nearest action is Sell\("c\d"\).*\nleft > 0 .*Stock.tla:6:6/);
+  expect(story).toMatch(/made the change at or before observe.test.ts:2[67]\./);
+  expect((await check({ ...shop(false), replay: token })).story).toBe(story);
+  expect(summary(await check({ ...shop(true), replay: token }))).toBe('[ok]');
+  const guide = readFileSync(new URL('../../docs/checked-steps.md', import.meta.url), 'utf8');
+  expect(guide).toContain(readFileSync(specFile('Stock'), 'utf8'));
+  expect(guide).toContain(/Stock does not allow.*left > 0/s.exec(story)?.[0]);
+});
+
+test('live, mutable objects are read anew, and every run counts', async () => {
+  expect(await check(shop(true, (live) => live))).toMatchObject({
+    verdict: 'ok',
+    accounts: { spec: 60, 'action Sell': 60 },
+  });
+});
+
+test('an exhausted search needs no unloggedMax', async () => {
+  const { unloggedMax: _, ...spec } = shop(false).spec!;
+  expect((await check({ ...shop(false), spec })).verdict).toBe('violation');
+});
+
+test.each([[{}], [{ left: 2 }], [undefined]])('a constant %j is vacuous', async (values) => {
+  expect(summary(await check(shop(false, () => values)))).toMatch(/^\[vacuous] spec.observe never/);
+});
+
+test('an ok names liveness, hidden variables and the actions that no run took', async () => {
+  expect((await counting([1])).remarks).toEqual([
+    'A finite run cannot check PROPERTY LargeProp of Stride.',
+    'Not observed, but inferred: stride of Stride.',
+    'No run was seen to take Add.',
+  ]);
+});
+
+function nested(counter: Counter): void {
+  counter.count = 77;
+  new AsyncResource('nested').runInAsyncScope(() => {});
+  counter.count = 1;
+}
+
+test.each<[string, Parameters<typeof counting>, RegExp]>([
+  ['steps that share a turn are told apart', [[1, 2, 3, 4], single], /^\[ok]/],
+  ['a wrong state within a turn is seen', [[1, 0, 1], single], /^\[violation].*count: 1 -> 0/s],
+  ['a nested callback does not end a step', [[nested], single], /^\[ok]/],
+  ['a hidden choice is revised', [[1, 4, 7], single], /^\[ok]/],
+  ['a hidden choice binds', [[1, 4, 5], single], /^\[violation].*is Add.*\ncount' = count \+/s],
+  ['undefined keeps the last value', [[1, undefined, 2], single], /^\[ok]/],
+  ['undefined excuses nothing', [[1, undefined, 0], single], /^\[violation]/],
+  ['a change may be a few steps', [[1, 2, 6]], /^\[ok]/],
+  ['more steps are unknown', [[1, 2, 9]], /^\[unknown].*more explain.*unloggedMax/],
+  ['far more steps are unknown', [[1, 2, 500]], /^\[unknown].*unloggedMax.*count: 2 -> 500/s],
+  ['unloggedMax allows them', [[1, 2, 9], { unloggedMax: 6 }], /^\[ok]/],
+  ['unloggedMax is a requirement', [[1, 2, 9], { unloggedMax: 5 }], /^\[violation].*at most 5/s],
+  ['unlogged is a requirement', [[1, 2, 4], { unlogged: ['Begin'] }], /^\[violation]/],
+  ['an observed invariant needs no search', [[1000]], /^\[violation].*CountInv is false/s],
+  ['a hidden invariant is checked', [[1, 3], single], /^\[violation].*StrideInv is false/s],
+  ['a property of steps is checked', [[1, 5], single], /^\[violation].*SmallStepsProp is false/s],
+  [
+    'the first state is checked',
+    [[], { ...single, observe: () => ({ count: 9 }) }],
+    /^\[violation].*from an initial state/s,
+  ],
+  [
+    'too many candidates are unknown',
+    [[2], { ...single, file: specFile('Secret') }],
+    /^\[unknown] more than 20000 states/,
+  ],
+  [
+    'an infinite set is unknown',
+    [[1], { file: specFile('Growth'), observe: ({ count }) => ({ size: count }) }],
+    /^\[unknown].*Growth.tla:7:.*infinite set/s,
+  ],
+])('%s', async (_, args, report) => {
+  expect(summary(await counting(...args))).toMatch(report);
+});
+
+const circle: unknown[] = [];
+circle.push(circle);
+
+test.each<[string, (shop: Shop) => unknown]>([
+  ['Stock has no variable right', () => ({ right: 1 })],
+  ['returned undefined for left', () => ({ left: undefined })],
+  ['returned null for sold[0]', () => ({ sold: [null] })],
+  ['for left, which has no TLA+ value', () => ({ left: new Date() })],
+  ['invalid value for left', () => ({ left: 0.5 })],
+  ['a circular structure', () => ({ sold: circle })],
+  ['left always or never', ({ left }) => (left === 2 ? { left } : {})],
+  ['must be synchronous', async () => ({})],
+  ['as an object, not 2', ({ left }) => left],
+  ['JSON', ({ left }) => (left === 2 ? { left } : JSON.parse('{'))],
+])('refused: %s', async (message, observe) => {
+  await expect(check(shop(true, observe))).rejects.toThrow(message);
+});
+
+describe('the replicated service', () => {
+  test('passes, and takes every action', async () => {
+    const result = await check({ ...replicationTest(), runs: 30 });
+    expect(summary(result)).toBe('[ok]');
+    expect(result.remarks).toEqual(['Not observed, but inferred: votes, started of Replication.']);
+  }, 120_000);
+
+  test('fails if a primary answers a read by itself', async () => {
+    const flawed = replicationTest(await flawedReplica('local-read'));
+    expect(summary(await check({ ...flawed, callsMax: 1, faultsMax: 0, shrink: false }))).toMatch(
+      /^\[violation].*action is Reply.*Chosen.*at or before client.ts:/s,
+    );
+  }, 120_000);
+});

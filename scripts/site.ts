@@ -130,7 +130,7 @@ async function writeAllPages(
   return pages;
 }
 
-/** Writes the missing data scripts, on all cores. The bugs come last, because they take longest. */
+/** Writes the missing data scripts, on all cores. */
 async function writeScripts(
   pages: readonly Page[],
   folder: string,
@@ -138,7 +138,8 @@ async function writeScripts(
 ): Promise<void> {
   const jobs = pages
     .flatMap(({ model, scripts }) => scripts.map((script) => ({ model, script })))
-    .filter(({ script }) => !existsSync(join(folder, script.file)));
+    .filter(({ script }) => !existsSync(join(folder, script.file)))
+    .sort((a, b) => a.script.rank - b.script.rank);
   const pool = partPool(availableParallelism());
   let done = 0;
   const write = async ({ model, script }: (typeof jobs)[number]): Promise<void> => {
@@ -151,8 +152,8 @@ async function writeScripts(
     line.update({ done: ++done, total: jobs.length, unit: 'scripts', detail: model.name });
   };
   try {
-    for (const part of ['data', 'bugs'])
-      await Promise.all(jobs.filter(({ script }) => script.part === part).map(write));
+    if (pages.length > 1) await Promise.all(jobs.map(write));
+    else for (const job of jobs) await write(job);
   } finally {
     pool.close();
     line.clear();

@@ -14,7 +14,7 @@ import { readmeParts } from './collect/readme-parts.ts';
 import { sourcesOf } from './collect/sources.ts';
 import { dataScript } from './data-script.ts';
 import { type Entry, inBookOrder } from './page/book.ts';
-import { frontPage } from './page/front-page.ts';
+import { frontPage, pathThrough } from './page/front-page.ts';
 import { guidePages, ideaPage } from './page/guides.ts';
 import { ideas } from './page/ideas.ts';
 import { labOf, labPage } from './page/lab-page.ts';
@@ -34,6 +34,8 @@ export interface ScriptJob {
   readonly file: string;
   /** A hash of its inputs. */
   readonly key: string;
+  /** Scripts are built in this order, which begins with the front page's path. */
+  readonly rank: number;
 }
 
 export interface SiteOptions<M extends StudyModel> {
@@ -94,14 +96,8 @@ export async function writePages<M extends StudyModel>(
     );
     const sections = [...lesson.sections, ...reference.sections.slice(1)];
     documents.push(...searchDocuments(entry, sections, sources.texts));
-    const key = createHash('sha256')
-      .update(JSON.stringify([version, model.mutants.length, sources.readme, [...sources.texts]]))
-      .digest('hex');
-    const scripts = [
-      { part: 'data', file: `${name}.js`, key },
-      { part: 'bugs', file: `${name}.bugs.js`, key },
-    ] as const;
-    written.push({ model, name, scripts });
+    const inputs = [version, model.mutants.length, sources.readme, [...sources.texts]];
+    written.push({ model, name, scripts: scriptsOf(entry, inputs, pathThrough(entries)) });
   }
   const guides = guidePages(pages, compared);
   const labPages = labs.map((lab) => labPage(lab, labs, pages));
@@ -115,6 +111,15 @@ export async function writePages<M extends StudyModel>(
   write('search-index.js', dataScript('search', version, documents));
   write('index.html', frontPage(entries, { guides, labs }, lessons));
   return written;
+}
+
+function scriptsOf(entry: Entry, inputs: unknown, path: readonly Entry[]): readonly ScriptJob[] {
+  const key = createHash('sha256').update(JSON.stringify(inputs)).digest('hex');
+  const rank = path.includes(entry) ? path.indexOf(entry) : path.length;
+  return [
+    { part: 'data', file: `${entry.name}.js`, key, rank },
+    { part: 'bugs', file: `${entry.name}.bugs.js`, key, rank },
+  ];
 }
 
 /** The text of a data script. */

@@ -65,7 +65,7 @@ export function codeStages(
       name: `${base.name}-${index + 1}`,
       replay,
       evidence: { operations, effectiveFaults: {} },
-      lesson: { ...lesson, upperNodes: replay.protocol.clients },
+      lesson,
     });
   });
 }

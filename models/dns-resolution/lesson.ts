@@ -43,6 +43,7 @@ function serverRows({ nodes }: World): readonly Row[] {
 }
 
 export const lesson: Lesson = {
+  upperNodes: ['alice', 'bob', 'resolver'],
   picture(world) {
     const resolver = resolverOf(world);
     const down = [{ label: 'resolver', note: 'down', cells: [] }];

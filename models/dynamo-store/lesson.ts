@@ -79,7 +79,6 @@ export const lesson: Lesson = {
     ];
   },
   charts: [ringChart],
-  upperNodes: ['alice', 'bob', 'carol'],
   messageText: replyText,
   contradicts(later, earlier) {
     const [read, known] = [later, earlier].map(withOutput<Operation, Found>);

@@ -1,10 +1,13 @@
 /** The picture for the study site: the table of idempotency keys, and the ledger of charges. */
+
 import type { Cell, Lesson } from 'lockstep/model';
 import type { Database } from '../../impl/idempotency-keys/ledger.ts';
-import type { Change } from '../../impl/idempotency-keys/message.ts';
+import type { Change, Operation } from '../../impl/idempotency-keys/message.ts';
 import { bodyOf, changesOf, nameOf } from './mapping.ts';
 
 export const lesson: Lesson = {
+  operationText: (operation: Operation) =>
+    operation.type === 'charge' ? `charge ${operation.body}, key ${operation.key.name}` : 'balance',
   picture(world) {
     const database = world.nodes.get('database')?.state as Database | undefined;
     const changes = changesOf(world);

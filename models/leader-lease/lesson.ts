@@ -48,7 +48,6 @@ function picture(world: World): readonly Widget[] {
 
 export const lesson: Lesson = {
   picture,
-  upperNodes: ['alice', 'bob', 'carol'],
   messageText: (message: Message) =>
     'token' in message ? `${message.type} #${message.token}` : undefined,
   operationText: (operation: Operation) =>

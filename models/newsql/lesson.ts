@@ -88,7 +88,6 @@ function picture(world: World): readonly Widget[] {
 
 export const lesson: Lesson = {
   picture,
-  upperNodes: ['alice', 'bob', 'carol'],
   messageText: (message: Message) =>
     'timestamp' in message && message.timestamp
       ? `${message.type.replace('Snapshot', '')} @${message.timestamp}`

@@ -33,4 +33,7 @@ function picture(world: World): readonly Widget[] {
   ];
 }
 
-export const lesson: Lesson = { picture };
+export const lesson: Lesson = {
+  upperNodes: ['client', 'leader1', 'leader2'],
+  picture,
+};

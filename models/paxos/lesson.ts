@@ -8,8 +8,10 @@ import type { AcceptorRecord, Message } from '../../impl/paxos/message.ts';
 import type { Acceptor as DecreeAcceptor } from '../../impl/paxos/single-decree/acceptor.ts';
 import { type Drawn, nodesWith, operationText, rowOf, valueText } from '../lib/picture.ts';
 
-const ballotText = ({ round, client }: Ballot): string =>
-  `${round}${client.charAt(0).toUpperCase()}`;
+/** Ballots as 1, 2, 3, in their order: the proposers take turns. */
+function ballotText({ round, client }: Ballot, { protocol: { clients } }: World): string {
+  return String(Math.max(0, (round - 1) * clients.length + clients.toSorted().indexOf(client) + 1));
+}
 
 const valueCell = (value: unknown): Cell => ({
   text: valueText(value),
@@ -17,9 +19,11 @@ const valueCell = (value: unknown): Cell => ({
   tone: 'solid',
 });
 
-function acceptorRow(node: Drawn<Acceptor>) {
+function acceptorRow(node: Drawn<Acceptor>, world: World) {
   const registers = [...node.state.cells.values()].flatMap((bucket) => [...bucket.values()]);
-  const note = registers.map(({ promised }) => `promised ${ballotText(promised)}`).join(', ');
+  const note = registers
+    .map(({ promised }) => `promised ${ballotText(promised, world)}`)
+    .join(', ');
   const values = registers.flatMap(({ accepted }) => accepted.register.value ?? []);
   return rowOf(node, node.state.formatted ? note : 'empty disk', values.map(valueCell));
 }
@@ -33,15 +37,17 @@ function ballotsOf(world: World, columns: readonly string[]): Widget {
     .flat()
     .map(({ ballot }) => ballot)
     .sort((a, b) => (isBelow(a, b) ? -1 : 1));
-  const rows = [...new Set(ballots.map(ballotText))].slice(-5).map((label) => {
-    const cells = disks.map((records): Cell => {
-      const last = records.findLast(({ ballot }) => ballotText(ballot) === label);
-      if (last?.type === 'acceptance') return valueCell(last.register.value);
-      return { text: last?.type ?? '', tone: 'pending' };
+  const rows = [...new Set(ballots.map((ballot) => ballotText(ballot, world)))]
+    .slice(-5)
+    .map((label) => {
+      const cells = disks.map((records): Cell => {
+        const last = records.findLast(({ ballot }) => ballotText(ballot, world) === label);
+        if (last?.type === 'acceptance') return valueCell(last.register.value);
+        return { text: last?.type ?? '', tone: 'pending' };
+      });
+      const votes = cells.filter(({ tone }) => tone === 'solid').length;
+      return { label, note: 2 * votes > columns.length ? 'a majority' : '', cells };
     });
-    const votes = cells.filter(({ tone }) => tone === 'solid').length;
-    return { label, note: 2 * votes > columns.length ? 'a majority' : '', cells };
-  });
   return { kind: 'table', title: 'Promises and accepted values, by ballot', columns, rows };
 }
 
@@ -52,15 +58,15 @@ function picture(world: World): readonly Widget[] {
     return rowOf(
       node,
       attempt?.phase.type ?? '',
-      attempt ? [{ text: ballotText(attempt.ballot) }] : [],
+      attempt ? [{ text: `ballot ${ballotText(attempt.ballot, world)}` }] : [],
     );
   });
   const ofDecree = nodesWith<DecreeAcceptor>(world, 'promised').map((node) =>
     rowOf(node, `promised ${node.state.promised}`, [valueCell(node.state.accepted?.value)]),
   );
-  const rows = [...acceptors.map(acceptorRow), ...proposers, ...ofDecree];
+  const rows = [...acceptors.map((node) => acceptorRow(node, world)), ...proposers, ...ofDecree];
   return [
-    { kind: 'nodes', title: "1A is Alice's ballot in round 1.", rows },
+    { kind: 'nodes', title: 'No two proposers use the same ballot.', rows },
     ballotsOf(
       world,
       acceptors.map(({ name }) => name),
@@ -70,7 +76,6 @@ function picture(world: World): readonly Widget[] {
 
 export const lesson: Lesson = {
   picture,
-  upperNodes: ['alice', 'bob', 'carol'],
   messageText(message: Message) {
     if (!('key' in message)) return undefined; // Single-decree Paxos has other messages.
     const register =

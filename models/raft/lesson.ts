@@ -62,7 +62,6 @@ function messageText(message: Message): string {
 
 export const lesson: Lesson = {
   picture,
-  upperNodes: ['c1', 's1', 'c2', 'c3'],
   messageText,
   operationText,
 };

@@ -48,7 +48,6 @@ function picture(world: World): readonly Widget[] {
 export const lesson: Lesson = {
   picture,
   charts,
-  upperNodes: ['alice', 'bob', 'carol', 'dave', 's1', 's2'],
   messageText: (message: Message) =>
     message.type === 'Request'
       ? `call, ${message.left} ticks`

@@ -2,6 +2,7 @@
 import type { Lesson, Widget, World } from 'lockstep/model';
 import type { Store } from '../../impl/snapshot-isolation/store.ts';
 import { listCell, nodesWith, valueText } from '../lib/picture.ts';
+import { operationText } from '../lib/transactions/operation-text.ts';
 
 const assignment = (key: string, value: unknown): string => `${key}=${valueText(value)}`;
 
@@ -36,4 +37,4 @@ function picture(world: World): readonly Widget[] {
   ]);
 }
 
-export const lesson: Lesson = { picture };
+export const lesson: Lesson = { operationText, picture };

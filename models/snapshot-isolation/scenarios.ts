@@ -27,6 +27,13 @@ export const scenarios: readonly Scenario[] = [
     .play(turns('a', 1), install, turns('a', 1), turns('b', 1))
     .settle()
     .expect(results, 'a [null,null], b ["a1",null]'),
+  scenario('write skew: under SI, both transactions commit')
+    .from('Berenson et al. 1995, anomaly A5B')
+    .play(configure('SI'), call('a', read('x'), write('y', 'a1')), turns('a', 3))
+    .play(call('b', read('y'), write('x', 'b1')), turns('b', 3))
+    .play(turns('a', 1), install, turns('a', 1), turns('b', 1))
+    .settle()
+    .expect(results, 'a [null,null], b [null,null]'),
   scenario('a pivot is stopped because of a reader that still runs')
     .from('Ports and Grittner 2012, theorem 3')
     .play(configure('SSI'), call('a', read('x'), write('y', 'a1')), turns('a', 2))

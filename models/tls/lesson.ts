@@ -43,6 +43,7 @@ function ticketRows([label, host]: readonly [string, Host | undefined]): readonl
 }
 
 export const lesson: Lesson = {
+  upperNodes: ['alice', 'bob'],
   picture: (world) => [
     {
       kind: 'table',

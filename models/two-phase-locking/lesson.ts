@@ -3,6 +3,7 @@ import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import { type Lock, type Locks, only } from '../../impl/two-phase-locking/locks.ts';
 import type { Store } from '../../impl/two-phase-locking/store.ts';
 import { nodesWith, rowOf, toneOf, valueText } from '../lib/picture.ts';
+import { operationText } from '../lib/transactions/operation-text.ts';
 
 function lockCell({ mode, range: { from, to } }: Lock, isHeld: boolean): Cell {
   const keys = only(from).to === to ? from : `${from}..${to}`;
@@ -28,4 +29,4 @@ function picture(world: World): readonly Widget[] {
   });
 }
 
-export const lesson: Lesson = { picture };
+export const lesson: Lesson = { operationText, picture };

@@ -1,11 +1,15 @@
 /** Makes the README's figures live: its runs, charts, commands and switches. Each starts when the reader comes near it. */
 import { markup } from '../../harness/conformance/report/markup.ts';
 import { chartView, slidersView } from '../page/chart-view.ts';
+import { openedView } from '../page/step-view.ts';
+import { toys } from '../page/toys.ts';
+import { definitionOf, withNames } from '../player/definitions.ts';
 import { figureOf } from '../player/figure.ts';
+import { patched } from '../player/patches.ts';
 import type { Play } from '../player/player.ts';
 import { writeAddress } from './address.ts';
 import { clearChecks, showChecks } from './checks.ts';
-import { all, fill, one } from './dom.ts';
+import { all, fill, onClick, one } from './dom.ts';
 import { showFigure } from './figure.ts';
 import { protocolBugs, protocolData, protocolPlayer } from './protocol.ts';
 import { startWorker } from './worker.ts';
@@ -29,6 +33,26 @@ export function startLesson(): void {
       showChecks(one('.checks', figure), await protocolData(), { configs });
   }
   for (const figure of all('figure.switches')) startSwitches(figure);
+  for (const figure of all('figure.toy'))
+    figure.oninput = () => {
+      const values = all<HTMLInputElement>('input', figure).map(({ value }) => Number(value));
+      fill(one('div', figure), toys.get(figure.dataset.toy ?? '')?.result(values));
+    };
+  onClick(document.body, 'name', (name, button) => void toggleDefinition(name, button));
+}
+
+const opened = new WeakMap<Element, Element | null>();
+
+async function toggleDefinition(name: string, button: Element): Promise<void> {
+  const texts = new Map((await protocolData()).texts);
+  const { file = '' } = button.closest<HTMLElement>('[data-file]')?.dataset ?? {};
+  const [definition, line] = [definitionOf(name, file, texts), button.closest('.line')];
+  opened.get(button)?.remove();
+  if (!opened.delete(button) && definition && line) {
+    line.insertAdjacentHTML('afterend', openedView(withNames(definition, texts)).text);
+    opened.set(button, line.nextElementSibling);
+  }
+  button.ariaExpanded = String(opened.has(button));
 }
 
 /** A configuration lacks one rule, so only one switch is off at a time. */
@@ -43,7 +67,9 @@ function startSwitches(figure: HTMLElement): void {
       if (input.checked) return;
       const rule = input.closest('.rule') as HTMLElement;
       rule.scrollIntoView({ block: 'nearest' });
-      await showChecks(one('.checks', rule), data, { configs: [input.value] });
+      const edited = patched(new Map(data.texts), JSON.parse(input.dataset.patches ?? '[]'));
+      const texts = [...new Map([...data.texts, ...edited])];
+      await showChecks(one('.checks', rule), { ...data, texts }, { configs: [input.value] });
     };
   }
 }

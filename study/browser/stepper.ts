@@ -4,6 +4,7 @@ import type { Arrow } from '../../harness/conformance/result/scene.ts';
 import { travelMilliseconds } from '../page/cluster-view.ts';
 import { diagramView, headsView } from '../page/diagram-view.ts';
 import { sequenceView } from '../page/sequence-view.ts';
+import { isRefused } from '../page/step-view.ts';
 import { frameParts } from '../page/stepper-view.ts';
 import type { Frame, Playback } from '../player/playback.ts';
 import { all, fill, isTyping, onClick, one } from './dom.ts';
@@ -90,6 +91,7 @@ export class Stepper {
     this.#frame = frame;
     for (const [name, content] of Object.entries(parts))
       fill(one(`[data-part=${name}]`, root), content);
+    if (isRefused(frame)) one<HTMLDetailsElement>('.sources', root).open = true;
     one('.sources', root).hidden = parts.sources === undefined;
     one('.variables', root).hidden = parts.state === undefined;
     if (timeline.kind === 'diagram') {

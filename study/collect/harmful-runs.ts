@@ -111,7 +111,7 @@ function isShown(pair: Pair, script: Script): boolean {
   const observed = observeBeside(...pair, script);
   const { run, findings, counterpart } = observed;
   return (
-    keySteps(observed).length <= shownStepsMax &&
+    keySteps({ ...observed, ...pair[0] }).length <= shownStepsMax &&
     harmsIn(findings)[0]?.index === run.steps.length - 1 &&
     looks.some((look) => {
       const [faulty, correct] = [look(pair[0], run), look(pair[1], counterpart.run)];

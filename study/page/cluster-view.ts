@@ -167,7 +167,7 @@ function nodeView(node: ClusterNode, { picture, previous, correct, clients }: Fr
     other(correct?.picture) &&
     differenceView(stateIn(correct?.picture ?? [], name), state);
   const sign = status === 'up' ? timer && timerView(timer) : markup`<em>${status}</em>`;
-  return markup`<button type="button" class="node ${status}${isActive && ' active'}" style="--wait:${round}" data-node="${name}" title="${status === 'down' ? 'Restart' : 'Crash'} ${name}"><span class="name"><b>${name}</b>${sign}</span>${
+  return markup`<button type="button" class="node ${status}${node.isClient && ' client'}${isActive && ' active'}" style="--wait:${round}" data-node="${name}" title="${status === 'down' ? 'Restart' : 'Crash'} ${name}"><span class="name"><b>${name}</b>${sign}</span>${
     was && markup`<span class="was" aria-hidden="true">${was}</span>`
   }<span class="is">${call ? callView(call) : now}</span>${right && markup`<span class="instead"><em>correct code</em>${right}</span>`}</button>`;
 }

@@ -22,15 +22,18 @@ const path: Readonly<Record<string, string>> = {
   newsql: 'Order transactions with uncertain clocks.',
 };
 
+/** The entries that are on the path, in its order. */
+export function pathThrough(entries: readonly Entry[]): readonly Entry[] {
+  return Object.keys(path).flatMap((name) => entries.find((entry) => entry.name === name) ?? []);
+}
+
 /** `lessons` are by page. */
 export function frontPage(
   entries: readonly Entry[],
   { guides, labs }: { readonly guides: readonly Guide[]; readonly labs: readonly Lab[] },
   lessons: ReadonlyMap<string, Rendered>,
 ): string {
-  const stages = Object.keys(path).flatMap(
-    (name) => entries.find((entry) => entry.name === name) ?? [],
-  );
+  const stages = pathThrough(entries);
   const first = stages[0] ?? entries[0];
   const [figure] = lessons.get(first?.name ?? '')?.figures.values() ?? [];
   const own = entries.filter((entry) => placeInBook(entry) === undefined);
@@ -43,7 +46,7 @@ export function frontPage(
   const tile = ({ name, title }: Pick<Entry, 'name' | 'title'>, text = '') =>
     markup`<li><a href="${name}.html"><b>${title.replace(/:.*/, '')}</b>${text}</a></li>`;
   const main = markup`<div class="hero prose wide"><h1>Distributed systems, one step at a time</h1>
-<p class="lead">Real code runs on these pages, checked at every step against its TLA+ specification. Crash a node, lose a message or edit a line, and see what clients lose.</p>${figure}
+<p class="lead">Real code runs on these pages, checked at every step against its TLA+ specification. Crash a node, lose a message or edit a line, and see what clients lose.${figure && first && ` This run is from the lesson on ${inSentence(first.title)}.`}</p>${figure}
 <p class="ways">${first && markup`<a class="button primary" href="${first.name}.html">Begin with ${inSentence(first.title)}</a>`}${guides.map(
     ({ name, title }) => markup`<a class="button" href="${name}.html">${title}</a>`,
   )}</p></div>

@@ -8,6 +8,7 @@ import { type Idea, ideas } from './ideas.ts';
 import { type Rendered, renderMarkdown } from './markdown.ts';
 import { type SearchDocument, searchDocuments } from './search-index.ts';
 import { lockData, tlaGuide } from './tla-guide.ts';
+import { toyView } from './toys.ts';
 
 export interface Guide {
   readonly name: string;
@@ -70,13 +71,21 @@ export function ideaPage(idea: Idea, lessons: ReadonlyMap<string, Rendered>): Gu
     pages: new Set(lessons.keys()),
     unlinked,
   });
+  const toy = toyView(name);
   const live = lessons.get(figure.protocol)?.figures.get(figure.name);
-  const main = markup`<div class="top wide"><h1>${title}</h1></div><main class="prose wide"><p class="lead">${rendered.lead}</p>${
-    live && markup`${live}<p>${figure.note}</p>`
+  const main = markup`<div class="top wide"><h1>${title}</h1></div><main class="prose wide"><p class="lead">${rendered.lead}</p>${toy}${
+    live
+      ? markup`${live}<p>${figure.note}</p>`
+      : markup`<p class="hint">This page gets a live run when the site includes <code>${figure.protocol}</code>.</p>`
   }${rendered.body}</main>${neighboursView(idea, ideas)}<footer></footer>`;
   const crumbs = markup`<a href="index.html#ideas">Ideas</a>`;
   const page = documentOf(
-    { title: `${title} · Lockstep`, crumbs, borrows: live && figure.protocol },
+    {
+      title: `${title} · Lockstep`,
+      crumbs,
+      borrows: live && figure.protocol,
+      ...(toy && !live && { protocol: name }),
+    },
     main,
   );
   const documents = documentsOf(name, title, rendered).map((each) => ({ ...each, isIdea: true }));

@@ -47,6 +47,12 @@ A node that lies has a **Byzantine fault**. The replication protocols on this si
 A call has three outcomes: success, failure and **unknown**. After a timeout the operation may have happened, and may still happen later.
 A short timeout suspects healthy nodes, and a long one delays recovery. A [failure detector](failure-detector) makes that trade explicit.
 
+## What no protocol can do
+
+In the **two generals** problem, two nodes must both act or both hold back, over a link that may lose any message. No number of acknowledgements makes that certain, because the sender of the last one never knows whether it arrived.
+
+The **FLP** result (Fischer, Lynch and Paterson) says that no deterministic consensus protocol always terminates, if messages may take any time and one node may crash. [Paxos](paxos) and [Raft](raft) are always safe, and decide once the network is timely.
+
 ## Safety and liveness
 
 A **safety** property says that something bad never happens, such as two leaders in one term. It must hold during the faults.
@@ -63,7 +69,7 @@ const linearizability: Idea = {
   figure: {
     protocol: 'dynamo-store',
     name: 'a strong read returns at once, and repairs later',
-    note: "This history is not linearizable. Bob has seen Alice's write, so it took effect before his read returned. Carol begins after that, and yet finds nothing. With the correct code Bob is still waiting, so Carol's read may come first.",
+    note: "This history is not linearizable. Bob has seen Alice's write, so it took effect before his read returned. Carol begins after that, and yet finds nothing. With the correct code Bob's read lasts longer and overlaps Carol's, so hers may come first.",
   },
   text: `
 A store is **linearizable** if every operation appears to take effect at one instant between its call and its return. Clients then cannot tell its replicas from a single copy.
@@ -88,7 +94,7 @@ It must first hear from a quorum, as in [Raft](raft), or hold a lease, which ass
 | guarantee | what it says | example |
 |---|---|---|
 | strict serializability | As linearizability, for transactions on several keys. | [NewSQL](newsql) |
-| serializability | Transactions appear to run in some order, which need not be that of real time. | [Two-phase locking](two-phase-locking) |
+| serializability | Transactions appear to run in some order, which need not be that of real time. | A serializable database whose reads may use an old snapshot |
 | causal consistency | No client sees a write without those on which it depends. | [COPS](cops-causal) |
 | eventual consistency | Replicas agree some time after the writes stop. | [CRDTs](crdts) |
 `,
@@ -136,9 +142,9 @@ const cap: Idea = {
   question: 'What is lost when the network splits?',
   term: /\b(?:CAP(?: theorem)?|PACELC)\b/,
   figure: {
-    protocol: 'raft',
-    name: 'a deposed leader answers reads',
-    note: 'The end of this run shows both choices. The changed code stays available: the old leader answers, and misses a confirmed write. Correct Raft stays consistent, and its client gets no value from that server.',
+    protocol: 'dynamo-store',
+    name: 'a sloppy quorum acknowledges a write, and Bob does not see it until the hint is handed off',
+    note: 'This store has chosen availability, and works as designed. It confirms a write that cannot reach a quorum of its replicas, and the price is that Bob misses it for a while. A consistent store would have made Alice wait.',
   },
   text: `
 A replica that is cut off from the others has two choices. It can answer, and risk being out of date, or it can refuse until the network heals. The **CAP theorem** says that no protocol avoids this choice.
@@ -175,9 +181,9 @@ const clocks: Idea = {
   question: 'Which of two events came first?',
   term: /\bclock (?:skew|drift)\b|\b(?:wall |monotonic |logical |vector )?clocks\b/i,
   figure: {
-    protocol: 'newsql',
-    name: 'no commit wait',
-    note: 'The write takes its timestamp from a fast clock, and the later read from a slow one. By their timestamps the read comes first, so it misses the write. The correct code confirms a commit only once its timestamp is certainly in the past.',
+    protocol: 'logical-clocks',
+    name: 'Alice and Bob ask at the same time, and her name comes first',
+    note: 'Neither request could have caused the other, so neither came first. The vector clocks show that without any time of day. Only a message orders events of two machines.',
   },
   text: `
 Each machine has its own clock, and no two agree exactly. If timestamps from two machines decide the order of events, a later event can come out as the earlier one.

@@ -10,6 +10,7 @@ import type { ConfigData } from '../player/data.ts';
 import { readSequence } from '../player/sequence.ts';
 import { sentence, slugsOf } from '../player/words.ts';
 import { type Idea, ideas } from './ideas.ts';
+import { pairView, readPair } from './pair-view.ts';
 import { sequenceView } from './sequence-view.ts';
 import { codeView } from './step-view.ts';
 import { stepperView } from './stepper-view.ts';
@@ -139,6 +140,13 @@ function blocks(all: readonly Token[], around: Surroundings): Markup {
             switchesView(token, around)) ||
           tableView(token, around)
         );
+      case 'html':
+        return token.raw.startsWith('<!-- pair:')
+          ? pairView(
+              readPair(token.raw, around.texts ?? new Map(), around.configs ?? []),
+              token.raw,
+            )
+          : inline([token], around);
       case 'hr':
         return markup`<hr>`;
       case 'def':

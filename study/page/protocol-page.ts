@@ -6,6 +6,7 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import { type Entry, placeInBook } from './book.ts';
 import { checksView } from './checks-view.ts';
 import { documentOf, neighboursView } from './document.ts';
+import { pathThrough } from './front-page.ts';
 import type { Rendered } from './markdown.ts';
 import { stepperView } from './stepper-view.ts';
 
@@ -24,12 +25,13 @@ export interface ProtocolPage {
 
 export function protocolPage(page: ProtocolPage): string {
   const { entry, model, lesson, word, lab } = page;
+  const path = pathThrough(page.entries);
   const main = markup`<div class="top wide"><h1>${entry.title}</h1><nav class="tabs" aria-label="Views"><a href="#view=lesson" aria-current="page">Lesson</a>${lab && markup`<a href="${lab}">Lab</a>`}<a href="#view=explore">Explore</a><a href="#view=code">Code</a></nav></div>
 <main><article id="view-lesson" class="prose wide">${lessonView(page)}</article>
 <section id="view-explore" class="wide" data-taught="${JSON.stringify(lesson.scenarios)}" data-revision="${provenanceOf(model).revision}" data-command="npx lockstep replay ${word} --token" hidden>${exploreView}</section>
 <section id="view-code" class="wide" hidden>${codeView}</section>
 <article id="view-reference" class="prose wide" hidden>${referenceView(page)}</article></main>
-${neighboursView(entry, page.entries)}
+${neighboursView(entry, path.slice(0, -1).includes(entry) ? path : page.entries)}
 <footer class="wide"><p>In a terminal, <code>npx lockstep verify ${word}</code> runs all its checks. <a href="#view=reference">Reference</a> · <a href="tla.html">How to read TLA+</a></p></footer>
 ${keysView}`;
   return documentOf(

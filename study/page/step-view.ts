@@ -2,6 +2,7 @@
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { ChangeRow } from '../player/changes.ts';
 import type { Category, ChangedFunction, Line, Passage } from '../player/data.ts';
+import { isSpecification } from '../player/edits.ts';
 import { commonEnds } from '../player/patches.ts';
 import type { Frame, Pair, Verdict } from '../player/playback.ts';
 import { codeMarkup, type Language, proseMarkup, wordsMarkup } from './text.ts';
@@ -18,8 +19,19 @@ function stutterView(frame: Frame): Markup | undefined {
   const { alone, isSpecificationOnly } = frame;
   if (isSpecificationOnly) return undefined;
   return markup`<section class="passage"><h4><small>Specification</small></h4><p class="none">A stuttering step: no variable of the specification changes.</p></section>${
-    alone && passageView(`${alone.name}()`, alone, 'ts', frame)
+    plantedView(frame, alone) ?? (alone && passageView(`${alone.name}()`, alone, 'ts', frame))
   }`;
+}
+
+/** A refused step shows the changed lines, also if they are not in the function of its action. */
+function plantedView(frame: Frame, code: Passage | undefined): Markup | undefined {
+  const isOwn = frame.planted.some(({ file, name }) => file === code?.file && name === code.name);
+  return isOwn || !isRefused(frame) ? undefined : markup`<div>${frame.planted.map(diffView)}</div>`;
+}
+
+/** Whether the specification refuses this step of changed code. */
+export function isRefused({ planted, verdicts }: Frame): boolean {
+  return planted.length > 0 && verdicts.some(({ kind }) => kind === 'specification');
 }
 
 /** Long names may break where a word begins. */
@@ -32,9 +44,10 @@ function pairView({ action, spec, code }: Pair, frame: Frame): Markup {
   const missing = (side: string, why: string) =>
     markup`<section class="passage"><h4><small>${side}</small></h4><p class="none">${why}</p></section>`;
   return markup`${spec ? passageView(action, spec, 'tla', frame) : missing('Specification', action)}${
-    code
+    plantedView(frame, code) ??
+    (code
       ? passageView(`${code.name}()`, code, 'ts', frame)
-      : missing('Code', 'No single function implements this action.')
+      : missing('Code', 'No single function implements this action.'))
   }`;
 }
 
@@ -60,14 +73,47 @@ function changesView({ changes, isSpecificationOnly }: Frame): Markup | undefine
 }
 
 function passageView(title: string, passage: Passage, language: Language, frame: Frame): Markup {
-  const { file, prose, name } = passage;
+  const { file, name } = passage;
   const changed = frame.planted.find((each) => each.file === file && each.name === name);
   const isBad = (index: number) => frame.verdicts.some((each) => isFalse(passage, index, each));
   const lines =
     changed === undefined
-      ? passage.lines.map((each, i) => lineView(each, language, isBad(i) ? 'false' : ''))
+      ? passage.lines.map((each, i) =>
+          lineView(each, language, isBad(i) ? 'false' : '', passage.names),
+        )
       : changedLines(changed, passage.lines);
-  return markup`<section class="passage"><h4><small>${language === 'tla' ? 'Specification' : 'Code'}</small>${whereView(passage)}<code>${spaced(title)}</code></h4><pre class="${language}" tabindex="0" aria-label="${name}"><span>${lines}</span></pre>${
+  return sectionView(title, passage, lines);
+}
+
+const languageOf = (file: string): Language => (isSpecification(file) ? 'tla' : 'ts');
+
+/** A longer passage is cut down to the lines around its marked one. */
+const linesMax = 12;
+
+/** `marked` is the index of a line, or -1. */
+export function markedView(passage: Passage, marked: number): Markup {
+  const { name, file, lines, names } = passage;
+  const isKept = (i: number): boolean =>
+    marked < 0 ||
+    lines.length <= linesMax ||
+    i === 0 ||
+    Math.abs(i - marked) <= (isSpecification(file) ? 5 : 2);
+  const views = lines.flatMap((line, i) => {
+    if (isKept(i)) return lineView(line, languageOf(file), i === marked ? 'marked' : '', names);
+    return isKept(i - 1) ? lineView({ text: '  …' }, languageOf(file)) : [];
+  });
+  return sectionView(name, passage, views);
+}
+
+/** A definition that has been opened below a line. */
+export function openedView({ file, lines, names }: Passage): Markup {
+  return markup`<span class="opened" data-file="${file}">${lines.map((line) => lineView(line, 'tla', '', names))}</span>`;
+}
+
+function sectionView(title: string, passage: Passage, lines: readonly Markup[]): Markup {
+  const { file, prose, name } = passage;
+  const language = languageOf(file);
+  return markup`<section class="passage" data-file="${file}"><h4><small>${language === 'tla' ? 'Specification' : 'Code'}</small>${whereView(passage)}<code>${spaced(title)}</code></h4><pre class="${language}" tabindex="0" aria-label="${name}"><span>${lines}</span></pre>${
     prose !== '' && markup`<p class="prose">${proseMarkup(prose)}</p>`
   }</section>`;
 }
@@ -89,10 +135,15 @@ function isFalse(passage: Passage, index: number, verdict: Verdict): boolean {
 }
 
 /** A line of TypeScript wraps, indented past its own start. A line of TLA+ never does, because its alignment has a meaning. */
-function lineView({ text, inks = [] }: Line, language: Language, kind = ''): Markup {
+function lineView(
+  { text, inks = [] }: Line,
+  language: Language,
+  kind = '',
+  names?: readonly string[],
+): Markup {
   const depth = language === 'tla' ? 0 : text.search(/\S|$/);
   const [category = 'none', other = category] = inks;
-  return markup`<span class="line ${kind}" style="--in:${depth};--a:var(--${category});--b:var(--${other})" data-category="${inks.join(' ')}">${codeMarkup(text.slice(depth), language)}\n</span>`;
+  return markup`<span class="line ${kind}" style="--in:${depth};--a:var(--${category});--b:var(--${other})" data-category="${inks.join(' ')}">${codeMarkup(text.slice(depth), language, names)}\n</span>`;
 }
 
 export function codeView(text: string, language: Language): Markup {
@@ -106,7 +157,7 @@ function changedLines(
   original: readonly Line[] = [],
   context = Number.POSITIVE_INFINITY,
 ): readonly Markup[] {
-  const language = /\.(tla|cfg)$/.test(file) ? 'tla' : 'ts';
+  const language = languageOf(file);
   const [head, tail] = commonEnds(before, after);
   const end = before.length - tail;
   const kept = before.map((text, i) => lineView(original[i] ?? { text }, language));
@@ -123,5 +174,5 @@ function changedLines(
 export function diffView(changed: ChangedFunction): Markup {
   const { name, file, line, before, after } = changed;
   const [head] = commonEnds(before, after);
-  return markup`<section class="passage"><h4>${whereView({ file, line: line + head })}<code>${name && `${name}()`}</code></h4><pre class="${/\.(tla|cfg)$/.test(file) ? 'tla' : 'ts'}" tabindex="0" aria-label="${name}"><span>${changedLines(changed, [], 1)}</span></pre></section>`;
+  return markup`<section class="passage"><h4><small>Changed</small>${whereView({ file, line: line + head })}<code>${name && `${name}()`}</code></h4><pre class="${languageOf(file)}" tabindex="0" aria-label="${name}"><span>${changedLines(changed, [], 1)}</span></pre></section>`;
 }

@@ -32,7 +32,7 @@ export function frameParts(frame: Frame): Readonly<Record<string, Markup | undef
     sentence: sentenceView(frame),
     cluster:
       cluster &&
-      markup`${clusterView(cluster, frame)}<p class="key">${legend} A ring beside a name is a timer, and a dot on a wire is a message. <span role="status">Click a node to crash it, or a message to drop it.</span></p>`,
+      markup`${clusterView(cluster, frame)}<p class="key">${legend} A ring beside a name is a timer, and a dot on a wire is a message. <span role="status">Click a node or a message to continue in Explore without it.</span></p>`,
     verdicts: markup`${verdicts.map(verdictView)}`,
     picture: isDrawn
       ? worldView(frame)
@@ -81,7 +81,7 @@ function worldView(frame: Frame): Markup {
   const sides =
     faulty.text === right.text
       ? faulty
-      : markup`<section><h4 class="with">With the bug</h4>${faulty}</section><section><h4 class="without">Correct code, same events</h4>${right}</section>`;
+      : markup`<section><h4 class="with">With the bug</h4>${faulty}</section><section><h4 class="without">Correct code, ${correct.hasRunOn ? 'continued without faults' : 'same events'}</h4>${right}</section>`;
   return markup`${shared}<div class="beside">${sides}</div>${
     (frame.picture.length === 0 || lookOf(frame) === lookOf(correct)) &&
     differences.length > 0 &&

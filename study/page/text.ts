@@ -2,6 +2,7 @@
  * Renders text and code as markup. All input is untrusted: names, values, comments and programs.
  */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { namePattern } from '../player/definitions.ts';
 import type { Words } from '../player/words.ts';
 import { meaningOf, operatorPattern } from './tla-operators.ts';
 
@@ -45,6 +46,7 @@ const tokens = {
     [/\\\*.*$/, 'comment'],
     [/"[^"]*"/, 'string'],
     [operatorPattern, 'word'],
+    [namePattern, 'name'],
   ],
   ts: [
     [/\/\/.*$/, 'comment'],
@@ -58,8 +60,12 @@ const tokens = {
 
 export type Language = keyof typeof tokens;
 
-/** One line with its colours. Each operator of TLA+ has its meaning as a tooltip. */
-export function codeMarkup(text: string, language: Language): Markup {
+/** One line with its colours. Each operator of TLA+ has its meaning as a tooltip, and each of `names` is a button. */
+export function codeMarkup(
+  text: string,
+  language: Language,
+  names: readonly string[] = [],
+): Markup {
   const kinds: readonly Token[] = tokens[language];
   const whole = new RegExp(kinds.map(([pattern]) => `(${pattern.source})`).join('|'), 'g');
   const parts: (string | Markup)[] = [];
@@ -67,10 +73,13 @@ export function codeMarkup(text: string, language: Language): Markup {
   for (const match of text.matchAll(whole)) {
     const kind = kinds.findIndex((_, index) => match[index + 1] !== undefined);
     const name = kinds[kind]?.[1] ?? '';
+    if (name === 'name' && !names.includes(match[0])) continue;
     const meaning = language === 'tla' && name === 'word' && meaningOf(match[0]);
     parts.push(
       text.slice(last, match.index),
-      markup`<i class="${name}"${meaning && markup` title="${meaning}"`}>${match[0]}</i>`,
+      name === 'name'
+        ? markup`<button type="button" data-name="${match[0]}" aria-expanded="false">${match[0]}</button>`
+        : markup`<i class="${name}"${meaning && markup` title="${meaning}"`}>${match[0]}</i>`,
     );
     last = match.index + match[0].length;
   }

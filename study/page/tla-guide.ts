@@ -45,7 +45,7 @@ ${tla(`Request(c) ==
 
 A primed variable, \`phase'\`, is its value after the step. Read the lines in order:
 
-1. A line without a prime is a **guard**. The action is **enabled** only in states where its guards are true.
+1. A line without a prime is a **guard**. The action is **enabled** only in states where its guards are true. A name can hide a prime, as \`Send(m)\` does; in a lesson, click a name to open its definition.
 2. \`EXCEPT\` makes a copy with one entry replaced. In TypeScript: \`{ ...phase, [c]: 'waiting' }\`.
 3. An action must say what happens to every variable, so it lists the others under \`UNCHANGED\`.
 
@@ -62,7 +62,7 @@ Release(c) ==
   /\\ phase' = [phase EXCEPT ![c] = "idle"]
   /\\ holders' = holders \\ {c}`)}
 
-On this site, each action has a function of the same name. Its guards are early returns, and its primed variables are the state that it returns.
+On this site, each action has a function of the same name. Its primed variables are the state that the function returns. Most guards are early returns, but one that says that a message was sent needs none: the function runs when that message arrives.
 
 ## Next lists everything that can happen
 
@@ -123,7 +123,7 @@ The file Lock.cfg gives the constants their values, and names the properties.
 ${config}
 \`\`\`
 
-With all its rules, the lock passes. In the Code view of any protocol, you can check changes of your own.
+With all its rules, the lock passes. In the first lab, you write such a lock yourself.
 
 \`\`\`sh
 npx lockstep check Lock.tla

@@ -17,6 +17,7 @@ export interface Timer {
 export interface ClusterNode {
   readonly name: string;
   readonly status: 'up' | 'down' | 'paused';
+  readonly isClient: boolean;
   /** It takes the step of this stop. */
   readonly isActive: boolean;
   /** The round in which its last message arrives, or 0. */
@@ -50,14 +51,18 @@ export interface Cluster {
 
 /** Returns the cluster of these nodes after the step `index`, with what has moved after the step `since`. */
 export function clusterOf(
-  { run: { steps }, model: { lesson } }: Pick<Play, 'run' | 'model'>,
+  { run: { steps, initial }, model: { lesson } }: Pick<Play, 'run' | 'model'>,
   nodes: readonly string[],
 ): (since: number, index: number) => Cluster {
-  const arrows = arrowsOf(steps).filter(
-    ({ source, dest }) => source !== dest && nodes.includes(source) && nodes.includes(dest),
-  );
+  const arrows = arrowsOf(steps)
+    .map((arrow) => fromSender(arrow, steps))
+    .filter(
+      ({ source, dest }) => source !== dest && nodes.includes(source) && nodes.includes(dest),
+    );
   const routes = new Set(arrows.map(({ source, dest }) => `${source}>${dest}`));
-  const rows = rowsOf(nodes, routes, lesson?.upperNodes);
+  const { clients } = initial.protocol;
+  const upper = lesson?.upperNodes ?? (clients.length < initial.nodes.size ? clients : []);
+  const rows = rowsOf(nodes, routes, upper);
   const textOf = (arrow: Arrow): string => {
     const { effects, after } = steps[arrow.sent] as Applied;
     const sent = effects.flatMap((each) => (each.kind === 'send' ? each.message : []));
@@ -70,6 +75,7 @@ export function clusterOf(
     const nodeOf = (name: string): ClusterNode => ({
       name,
       status: !after.nodes.get(name)?.up ? 'down' : isPaused(after, name) ? 'paused' : 'up',
+      isClient: clients.includes(name) && upper.includes(name),
       isActive: name === active && event.type !== 'drop',
       round: lastRound(flights, name, index),
       timer: timerOf(steps, name, { since, index }),
@@ -88,23 +94,41 @@ export function clusterOf(
   };
 }
 
-export function isMessageOf(arrow: Arrow, { type, source, dest, ...content }: Envelope): boolean {
-  const isOnRoute = arrow.label === type && arrow.source === source && arrow.dest === dest;
+/** `claimed` is the source that an attacker has written into the message. */
+type Drawn = Arrow & { readonly claimed?: string };
+
+function fromSender(arrow: Arrow, steps: readonly Applied[]): Drawn {
+  const { node, effects } = steps[arrow.sent] as Applied;
+  const isForged =
+    node !== arrow.source &&
+    effects.some((each) => each.kind === 'send' && isMessageOf(arrow, each.message));
+  return isForged ? { ...arrow, source: node, claimed: arrow.source } : arrow;
+}
+
+export function isMessageOf(arrow: Drawn, { type, source, dest, ...content }: Envelope): boolean {
+  const isOnRoute =
+    arrow.label === type && (arrow.claimed ?? arrow.source) === source && arrow.dest === dest;
   return isOnRoute && arrow.content === showValue(content);
 }
 
 const joins = (links: ReadonlySet<string>, one: string, other: string): boolean =>
   links.has(`${one}>${other}`) || links.has(`${other}>${one}`);
 
-/** Unless the model chooses, each node goes opposite most of its peers, the busiest first. */
+const rowMax = 5;
+
+/** The chosen nodes stand above the others, as far as those fit in a row. Among equals, each goes opposite most of its peers. */
 function rowsOf(
   nodes: readonly string[],
   routes: ReadonlySet<string>,
-  chosen: readonly string[] = [],
+  chosen: readonly string[],
 ): readonly (readonly string[])[] {
   const rest = nodes.filter((node) => !chosen.includes(node));
+  const surplus = Math.max(0, rest.length - Math.max(rowMax, Math.ceil(nodes.length / 2)));
   if (rest.length > 0 && rest.length < nodes.length)
-    return [chosen.filter((node) => nodes.includes(node)), rest];
+    return [
+      [...chosen.filter((node) => nodes.includes(node)), ...rest.slice(0, surplus)],
+      rest.slice(surplus),
+    ];
   const peers = (node: string, among: readonly string[]): number =>
     among.filter((other) => joins(routes, node, other)).length;
   const room = Math.max(4, Math.ceil(nodes.length / 2));

@@ -26,6 +26,8 @@ export interface Passage {
   /** The comment above it. */
   readonly prose: string;
   readonly lines: readonly Line[];
+  /** The defined names in it, which a reader can open. */
+  readonly names?: readonly string[];
 }
 
 /**

@@ -57,7 +57,7 @@ function modulesBelow(root: string, texts: Texts): ReadonlySet<string> {
   return found;
 }
 
-function fileOfModule(name: string, texts: Texts): string | undefined {
+export function fileOfModule(name: string, texts: Texts): string | undefined {
   return [...texts.keys()].find((file) => `/${file}`.endsWith(`/${name}.tla`));
 }
 

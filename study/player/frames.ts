@@ -11,7 +11,8 @@ import type { World } from '../../harness/simulation/world.ts';
 import type { State } from '../../harness/tla/spec.ts';
 import { changesIn } from './changes.ts';
 import { clusterOf } from './cluster.ts';
-import type { TaggedFunction } from './data.ts';
+import type { Passage, TaggedFunction } from './data.ts';
+import { withNames } from './definitions.ts';
 import { causeOf, diagramOf } from './diagram.ts';
 import { functionsOfAction } from './functions-of-action.ts';
 import { type ClientOperation, conflictOf, historyOf } from './history.ts';
@@ -19,6 +20,7 @@ import { isFault } from './options.ts';
 import { passageOf } from './passages.ts';
 import type { Drawing, Frame, Pair, Playback } from './playback.ts';
 import type { Play } from './player.ts';
+import { runOn } from './run-on.ts';
 import { occasionOf, sentenceOf } from './sentences.ts';
 import { nodeTable, stateTables } from './state-tables.ts';
 import { actionsAt } from './step-actions.ts';
@@ -26,22 +28,27 @@ import { lampsAt, verdictOf } from './verdicts.ts';
 
 /**
  * The steps in which the specification moves, something fails, or a client or the network sees something. The steps
- * before the specification first moves, such as the syncs of a starting node, are left out. If it never moves, the code's steps count.
+ * before the specification first moves, such as the syncs of a starting node, are left out. Without a specification, the code's steps count.
  */
-export function keySteps({ run, findings }: Pick<Play, 'run' | 'findings'>): readonly number[] {
+export function keySteps({
+  run,
+  findings,
+  model,
+}: Pick<Play, 'run' | 'findings' | 'model'>): readonly number[] {
   const moves = (index: number): boolean => (run.explained[index]?.kind ?? 'stutter') !== 'stutter';
   const isVisible = ({ event, effects, before }: Applied): boolean =>
     (isFault(event) && !isUndeliverable({ event, before })) ||
     /^(call|input|restart|heal)$/.test(event.type) ||
     effects.some(({ kind }) => kind === 'send' || kind === 'complete');
   const all = [...run.steps.keys()];
-  if (!all.some(moves))
+  if (!hasSpecification(model.replay))
     return all.filter((i) => i === all.length - 1 || !isUndeliverable(run.steps[i] as Applied));
   const first = all.find(moves) ?? 0;
   const failing = new Set(findings.map(({ index }) => index));
-  return all.filter(
+  const key = all.filter(
     (i) => failing.has(i) || moves(i) || (i >= first && isVisible(run.steps[i] as Applied)),
   );
+  return key.length === 0 ? all : key;
 }
 
 /** A message to a node that is down is lost in any case. */
@@ -76,11 +83,11 @@ export function framesOf(
     stops.map((index) => worldAt(play, index)),
     play.change !== undefined,
   );
-  const correctAt = pictures(
-    counterpart?.model ?? model,
-    stops.map((index) => counterpart?.worlds[index] ?? run.initial),
-    false,
-  );
+  const besides = stops.map((index) => counterpart?.worlds[index] ?? run.initial);
+  const end = worldAt(play, stops.at(-1) ?? 0);
+  const later = counterpart && runOn(besides.at(-1) ?? end, end, counterpart.model.lesson);
+  if (later) besides.splice(-1, 1, later);
+  const correctAt = pictures(counterpart?.model ?? model, besides, false);
   const clusterAt = clusterOf(play, nodes);
   return (stop) => {
     const index = stops[stop] ?? 0;
@@ -94,7 +101,7 @@ export function framesOf(
     });
     const ran = play.functionsOf(step);
     const pairs = pairsAt(play, index, ran);
-    const beside = counterpart?.worlds[index];
+    const beside = counterpart && besides[stop];
     const hasDiverged =
       findings.some((each) => each.index <= index) ||
       (beside &&
@@ -125,6 +132,7 @@ export function framesOf(
       planted: play.change?.functions ?? [],
       correct: correct
         ? {
+            hasRunOn: correct === later,
             picture: correctAt(stop),
             clients: historyOf(correct, model.lesson),
             differences: changesIn(change(correct), variables).flatMap(
@@ -140,13 +148,14 @@ export function framesOf(
 function pairsAt(play: Play, index: number, ran: readonly TaggedFunction[]): readonly Pair[] {
   const { data } = play;
   const texts = { texts: new Map(data.texts), variables: new Map(data.variables) };
+  const named = (passage?: Passage) => passage && withNames(passage, texts.texts);
   const actions = actionsAt(play, index);
   const distinct = actions.filter(
     ({ name }, i) => actions.findIndex((each) => each.name === name) === i,
   );
   return distinct.map(({ name, text, spec }) => ({
     action: text,
-    spec: passageOf(spec, name, texts),
+    spec: named(passageOf(spec, name, texts)),
     // An interrupted or refused step may have left no mark.
     code: [...functionsOfAction(data.functions, name, spec.modules), ...ran].findLast(
       ({ action }) => action === name,

@@ -31,7 +31,7 @@ export function passageOf(
   };
 }
 
-function proseAbove(all: readonly string[], line: number): string {
+export function proseAbove(all: readonly string[], line: number): string {
   let from = line;
   while (/^\s*\\\*/.test(all[from - 1] ?? '')) from--;
   const lines = all.slice(from, line).map((each) => each.replace(/^\s*\\\* ?/, ''));

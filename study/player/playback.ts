@@ -85,7 +85,9 @@ export interface Frame extends View {
   /** What a planted bug has changed in the code. */
   readonly planted: readonly ChangedFunction[];
   /** The unchanged code after the same events, from the first finding on, and how the specification's state differs from it. */
-  readonly correct?: (View & { readonly differences: readonly Words[] }) | undefined;
+  readonly correct?:
+    | (View & { readonly differences: readonly Words[]; readonly hasRunOn: boolean })
+    | undefined;
 }
 
 export interface Playback {
@@ -102,7 +104,12 @@ export interface Recording extends Pick<Playback, 'timeline' | 'loop'> {
 }
 
 export function recordingOf({ timeline, length, frame }: Playback): Recording {
-  return { timeline, frames: Array.from({ length }, (_, stop) => frame(stop)) };
+  // The worker may have edited definitions, which the page cannot open.
+  const frames = Array.from({ length }, (_, stop) => frame(stop)).map((each) => ({
+    ...each,
+    pairs: each.pairs.map((pair) => ({ ...pair, spec: pair.spec && { ...pair.spec, names: [] } })),
+  }));
+  return { timeline, frames };
 }
 
 export function playbackOf({ frames, ...rest }: Recording): Playback {

@@ -5,7 +5,7 @@ import { hasSpecification } from '../../harness/conformance/model/no-specificati
 import type { Falsehood, State } from '../../harness/tla/spec.ts';
 import type { PropertyText } from './data.ts';
 import { contradiction } from './false-conjuncts.ts';
-import { operationText } from './history.ts';
+import { historyOf, operationText } from './history.ts';
 import { falseInvariants, type Located } from './observe.ts';
 import type { FalsePlace, Lamp, Verdict } from './playback.ts';
 import type { Play } from './player.ts';
@@ -27,10 +27,11 @@ export function wordsOfProperty(name: string, properties: readonly PropertyText[
   return properties.find(({ names }) => names.includes(name))?.words ?? '';
 }
 
-export function verdictOf({ kind, found }: Located, { data, model }: Play): Verdict {
+export function verdictOf({ kind, found }: Located, play: Play): Verdict {
+  const { data, model } = play;
   if (kind === 'cost' && 'message' in found) return { kind, title: `${found.message}.`, words: [] };
   const isUnmapped = found.kind === 'exception' && kind === 'specification';
-  const title = isUnmapped ? 'The specification has no such state.' : titles[found.kind];
+  const title = isUnmapped ? 'The specification has no such state.' : titleOf(found, play);
   const falsehood = 'falsehood' in found ? found.falsehood : undefined;
   const at = falsehood && { at: placeOf(falsehood, found.name) };
   if (found.kind === 'invariant')
@@ -43,6 +44,16 @@ export function verdictOf({ kind, found }: Located, { data, model }: Play): Verd
       ...at,
     };
   return { kind, title, words: wordsOf(found, model) };
+}
+
+/** A condition may be about more than answers, such as the load on a server. */
+function titleOf({ kind }: Finding, { run, counterpart, model }: Play): string {
+  const [faulty, correct] = [run, counterpart?.run].map(
+    (each) => each && String(historyOf(each.world, model.lesson).map(({ outcome }) => outcome)),
+  );
+  const isUnseen =
+    faulty === correct || run.world.history.every(({ outcome }) => outcome?.type !== 'ok');
+  return kind === 'condition' && isUnseen ? 'A guarantee is broken.' : titles[kind];
 }
 
 /** A check's message is written for the model's author. Its first sentence is shown, unless it contains data. */

@@ -45,6 +45,20 @@ function testLesson(site: Site, page: () => Page): void {
     await plain.close();
   });
 
+  test('has a guard beside its line of code, with names that open, and a switch', async () => {
+    expect((await textsOf(page(), '.pair .marked')).slice(0, 2)).toEqual([
+      expect.stringContaining('votes \\cup {rm} = RM'),
+      `${voteGuard}\n`,
+    ]);
+    const click = (selector: string) =>
+      page().$eval(selector, (each) => (each as HTMLElement).click());
+    await click('.pair [data-name=Enter]');
+    await page().waitForSelector('.opened');
+    expect(await textOf(page(), '.opened')).toContain("phase'");
+    await click('.pair [role=switch]');
+    await page().waitForSelector('.pair [data-verdict=violation]');
+  });
+
   test('leaves what is checked to the reference, which a link to a section opens', async () => {
     await follow(page(), '#s-checks-of-the-model');
     expect(await textOf(page(), 'main > :not([hidden])')).toMatch(
@@ -107,6 +121,18 @@ function testStage(page: () => Page): void {
     await page().keyboard.press('?');
     expect(await page().$('#keys[open]')).not.toBeNull();
     await page().keyboard.press('Escape');
+  });
+
+  test('has the picture, the action and its function on one screen', async () => {
+    await follow(page(), '#view=explore');
+    for (const part of ['.cluster', 'pre.tla', 'pre.ts'])
+      expect(
+        await page().$eval(
+          `#stage ${part}`,
+          (each) => each.getBoundingClientRect().bottom + scrollY,
+        ),
+        part,
+      ).toBeLessThan(900);
   });
 
   test('crashes and restarts a node that is clicked', async () => {

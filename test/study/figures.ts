@@ -53,6 +53,14 @@ export function testFigures(site: Site): void {
     ]);
   });
 
+  test('shows the changed line beside the false guard at a refused step', async () => {
+    const figure = 'figure[data-bug*="times out"]';
+    for (const key of ['Home', 'ArrowRight', 'ArrowRight', 'ArrowRight'])
+      await press(page, figure, key);
+    expect(await textOf(page, `${figure} [open] .false`)).toContain('DecisionSent');
+    expect(await textOf(page, `${figure} [open] .removed`)).toContain('inquire');
+  });
+
   test('continues in Explore when a node or a message is clicked', async () => {
     await press(page, 'figure[data-scenario]', 'Home');
     await clickFor(page, 'figure[data-scenario] [data-node=tm]');

@@ -69,6 +69,15 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
     expect(await blemishesOf(page)).toEqual([]);
   });
 
+  test.runIf(['paxos', 'newsql', 'saga', 'raft'].includes(name))(
+    'lets the correct code answer in its first comparison',
+    async () => {
+      expect(await textOf(page, 'figure.run .beside > :last-child .clients')).not.toContain(
+        'waiting',
+      );
+    },
+  );
+
   test.runIf(fullLessons.includes(name))(
     'has the messages of a naive design on its first screen',
     async () => {

@@ -17,14 +17,16 @@ import {
 export function testWaysIn(site: Site): void {
   const has = (name: string) => site.protocols.includes(name);
 
-  test('has every protocol under its chapter, and leads from each to the next', async () => {
+  test('has every protocol under its chapter, and leads along the path', async () => {
     const page = await site.open('index.html');
     const links = await attributesOf(page, '.chapter .cards a', 'href');
     expect([...links].sort()).toEqual(site.protocols.map((name) => `${name}.html`).sort());
     await page.setViewport({ width: 420, height: 900 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(420);
-    await page.goto(new URL(links[0] ?? '', page.url()).href);
-    expect(await attributesOf(page, '[rel=next]', 'href')).toEqual(links.slice(1, 2));
+    const path = await attributesOf(page, '#path a', 'href');
+    const order = path.length > 0 ? path : links;
+    await page.goto(new URL(order[0] ?? '', page.url()).href);
+    expect(await attributesOf(page, '[rel=next]', 'href')).toEqual(order.slice(1, 2));
     await page.close();
   });
 
@@ -46,6 +48,7 @@ export function testWaysIn(site: Site): void {
   test.for([
     ['linearizable', 'linearizability'],
     ['CAP', 'cap'],
+    ['two generals', 'faults'],
     ['DNS', 'dns-resolution'],
     ['backoff', 'retry-budget'],
     ['sharding', 'range-partitioning'],
@@ -100,7 +103,7 @@ export function testWaysIn(site: Site): void {
     async (name, context) => {
       if (name !== 'tla' && !has(name)) context.skip();
       const page = await site.open(`${name}.html`);
-      const rules = await page.$$('.rule');
+      const rules = await page.$$('.switches:not(.pair) .rule');
       expect(rules.length).toBeGreaterThan(2);
       for (const rule of rules) {
         await rule.$eval('input', (input) => input.click());
@@ -109,7 +112,7 @@ export function testWaysIn(site: Site): void {
           /is violated/,
         );
       }
-      const count = (await page.$$('.switches')).length;
+      const count = (await page.$$('.switches:not(.pair)')).length;
       expect(await page.$$('[role=switch]:not(:checked)')).toHaveLength(count);
       expect(await page.$$('.rule .stepper')).toHaveLength(count);
       expect(site.takeErrors()).toEqual([]);
@@ -150,6 +153,15 @@ export function testWaysIn(site: Site): void {
       await page.close();
     },
   );
+
+  test('says whether the quorums of its sliders overlap', async () => {
+    const page = await site.open('quorums.html');
+    expect(await textOf(page, '.toy p')).toMatch(/N = 5, W = 3, R = 2. The read can miss/);
+    await page.focus('.toy input');
+    await page.keyboard.press('ArrowLeft');
+    expect(await textOf(page, '.toy p')).toMatch(/N = 4.* meets the write at 1 replica/);
+    await page.close();
+  });
 
   test('has a page for a model without a specification', async () => {
     const folder = mkdtempSync(join(site.folder, 'own-'));

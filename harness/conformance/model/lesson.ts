@@ -91,7 +91,7 @@ export interface Lesson {
   readonly charts?: readonly Chart[];
   /** What a step adds to each cost, such as `Requests at the origin`. A higher total than the correct code's is a bug's harm. */
   readonly costs?: Readonly<Record<string, (step: Applied) => number | boolean>>;
-  /** The upper of the cluster's two rows. Default: each node is drawn opposite its peers. */
+  /** The upper of the cluster's two rows. Default: the clients. */
   readonly upperNodes?: readonly string[];
   /** A short label for a message, given the world in which it has just been sent. Default: its type. */
   readonly messageText?: (message: never, world: World) => string | undefined;

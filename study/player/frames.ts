@@ -83,11 +83,7 @@ export function framesOf(
     stops.map((index) => worldAt(play, index)),
     play.change !== undefined,
   );
-  const besides = stops.map((index) => counterpart?.worlds[index] ?? run.initial);
-  const end = worldAt(play, stops.at(-1) ?? 0);
-  const later = counterpart && runOn(besides.at(-1) ?? end, end, counterpart.model.lesson);
-  if (later) besides.splice(-1, 1, later);
-  const correctAt = pictures(counterpart?.model ?? model, besides, false);
+  const { besides, later, correctAt } = correctSide(play, stops);
   const clusterAt = clusterOf(play, nodes);
   return (stop) => {
     const index = stops[stop] ?? 0;
@@ -143,6 +139,16 @@ export function framesOf(
         : undefined,
     };
   };
+}
+
+/** The correct code's world and picture at each stop. `later` is its last world, if it has run on. */
+function correctSide(play: Play, stops: readonly number[]) {
+  const { counterpart, run, model } = play;
+  const besides = stops.map((index) => counterpart?.worlds[index] ?? run.initial);
+  const end = worldAt(play, stops.at(-1) ?? 0);
+  const later = counterpart && runOn(besides.at(-1) ?? end, end, counterpart.model.lesson);
+  if (later) besides.splice(-1, 1, later);
+  return { besides, later, correctAt: pictures(counterpart?.model ?? model, besides, false) };
 }
 
 function pairsAt(play: Play, index: number, ran: readonly TaggedFunction[]): readonly Pair[] {

@@ -18,7 +18,7 @@ import {
   runInOrder,
   shownFailure,
 } from './check-edits.ts';
-import type { Script } from './data.ts';
+import { type Script, shownStepsMax } from './data.ts';
 import { similarEvent } from './observe.ts';
 import type { Player } from './player.ts';
 import { plural, sentence } from './words.ts';
@@ -48,7 +48,7 @@ export function checkLab(lab: Player, plan: LabPlan, report: Report): Promise<vo
   const known = plan.regressions.filter(({ stage }) => stage <= plan.stage);
   const ofCode: readonly Check[] = [
     ['Regression runs', () => repeat(player, known)],
-    ['Guided search', () => search(player, plan)],
+    ['Guided search', () => searchShort(player, plan)],
     ['Random runs', () => playRandom(player, plan)],
   ];
   const ofSpecification: Check = check.endsWith('.cfg')
@@ -97,6 +97,15 @@ async function playRandom(player: Player, plan: LabPlan): Promise<Outcome> {
   const injected = Object.entries(faults).map(([fault, { injected }]) => `${fault} ${injected}×`);
   const remarks = [injected.join(', '), notCheckedRemark(result)].filter(Boolean);
   return { verdict, words: `${[passed + calls, ...remarks].join('; ')}.` };
+}
+
+/** Shrinking can end in a long run from which no event can go. A second search may then find a shorter one. */
+async function searchShort(player: Player, plan: LabPlan): Promise<Outcome> {
+  const first = await search(player, plan);
+  const length = first.recording?.frames.length ?? 0;
+  if (length <= shownStepsMax || plan.shrinkTriesMax === 0) return first;
+  const second = await search(player, { ...plan, seed: plan.seed + 1 });
+  return (second.recording?.frames.length ?? length) < length ? second : first;
 }
 
 async function search(player: Player, plan: LabPlan): Promise<Outcome> {

@@ -26,6 +26,16 @@ function calls(world: World, writers: readonly string[]): readonly Event[] {
   });
 }
 
+const oneAtATime = (world: World): readonly Event[] =>
+  openOperations(world).length > 0 ? [] : calls(world, ['alice']);
+
+/** While clients ask all servers, only a crash of all can lose a value. So that happens after the first call. */
+function withPowerFailure(world: World): readonly Event[] {
+  const node = servers.find((name) => world.nodes.get(name)?.crashes === 0);
+  const isDue = node !== undefined && world.history[0]?.outcome !== undefined;
+  return isDue ? [{ type: 'crash', node }] : oneAtATime(world);
+}
+
 const copies = [1, 2].flatMap((version) =>
   [1, 2].flatMap((writer) => ['x', 'y'].map((value) => ({ version, writer, value }))),
 );
@@ -36,7 +46,7 @@ export const stages = [
       name: 'lab-register',
       replay: {
         protocol: protocolOf(roles, clients),
-        workload: (world) => (openOperations(world).length > 0 ? [] : calls(world, ['alice'])),
+        workload: oneAtATime,
         faults: ['reordering'],
         eventsMax: 50,
       },
@@ -45,8 +55,8 @@ export const stages = [
     [
       { faults: ['duplication'] },
       { faults: ['loss'] },
-      { faults: crashes, crashable: servers },
-      { survives: minoritiesOf(servers) },
+      { faults: crashes, crashable: servers, crashesMax: 6, workload: withPowerFailure },
+      { survives: minoritiesOf(servers), crashesMax: 3, workload: oneAtATime },
       { workload: (world) => calls(world, ['alice']), eventsMax: 80 },
       { workload: (world) => calls(world, clients), eventsMax: 120 },
     ],

@@ -59,10 +59,19 @@ export function write(server: Server, record: ServerRecord): ServerStep {
 }
 
 function withRecord(server: Server, record: ServerRecord): Server {
-  if (record.type === 'log') return { ...server, log: new Map(record.commands) };
+  if (record.type === 'log') return { ...server, log: retainedOf(server, record.commands) };
   if (record.type !== 'promise') return withPrefix(server, record);
   const votes = record.votes.reduce((all, vote) => withEntry(all, vote.slot, vote), server.votes);
   return { ...server, promised: record.ballot, votes };
+}
+
+/** The log must have no gap, even if it was stored under a larger `retained`. */
+function retainedOf(
+  { applied, setting }: Server,
+  commands: readonly (readonly [number, Command])[],
+): Server['log'] {
+  const last = commands.slice(-setting.retained);
+  return new Map(last.filter(([slot], index) => applied - slot === last.length - 1 - index));
 }
 
 function withPrefix(server: Server, prefix: Prefix): Server {

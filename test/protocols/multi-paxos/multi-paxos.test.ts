@@ -1,5 +1,6 @@
 /** The options of Multi-Paxos, a cluster of one, and the limit of its guarantee. */
 import { expect, test } from 'vitest';
+import { soakModel } from '../../../harness/conformance/checks/soak.ts';
 import { call, played, timer, work } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { type MultiPaxosOptions, multiPaxos } from '../../../impl/multi-paxos/multi-paxos.ts';
@@ -37,4 +38,8 @@ test('a request that was never answered can have been applied', () => {
   const crashable = model.replay.protocol.clients;
   const scope = { ...model.replay, faults: ['crash'] as const, crashable };
   expect(brokenByChance(scope, answeredOrNever)).toBe('answered or never done');
+});
+
+test('a server that restarts with a smaller `retained` still helps a peer to catch up', () => {
+  expect(soakModel(model, { seed: 11, run: 7 }).failures).toEqual([]);
 });

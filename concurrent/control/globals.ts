@@ -155,12 +155,32 @@ function interceptDate(): readonly (() => void)[] {
   ];
 }
 
+/** So do the formats of `Intl`, if they get no date. */
+function interceptFormats(): () => void {
+  const { prototype } = Intl.DateTimeFormat;
+  const { format, formatToParts } = Object.getOwnPropertyDescriptors(prototype);
+  Object.defineProperties(prototype, {
+    format: {
+      get() {
+        const real = format.get!.call(this);
+        return (date = Date.now()) => real(date);
+      },
+    },
+    formatToParts: {
+      value(date = Date.now()) {
+        return formatToParts.value!.call(this, date);
+      },
+    },
+  });
+  return () => void Object.defineProperties(prototype, { format, formatToParts });
+}
+
 /** Installs the interceptors, and returns a function that removes them. Installing them twice is harmless. */
 export function interceptGlobals(): () => void {
   const restorers = sources().flatMap(([owner, prefix, keys]) =>
     keys.map((key) => replace(owner, key, interceptor(prefix + key, Reflect.get(owner, key)))),
   );
-  restorers.push(...interceptDate());
+  restorers.push(...interceptDate(), interceptFormats());
   // Named imports, such as `import { setTimeout } from 'node:timers/promises'`, change only after this call.
   const { syncBuiltinESMExports } = nodeModule;
   syncBuiltinESMExports();

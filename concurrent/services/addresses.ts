@@ -48,10 +48,8 @@ export class Binding {
   accepts(sender: Machine, host: string): boolean {
     const own = this.#host;
     if (sender !== this.#process.machine || host === sender.name) {
-      const { remarks } = this.#world.parts.recording;
       const remark = `${this.#process.machine.name} listens only on ${own}, so another computer could not reach it.`;
-      if (isLoopback(own) && !isWildcard(own) && !isLoopback(host) && !remarks.includes(remark))
-        remarks.push(remark);
+      if (isLoopback(own) && !isWildcard(own) && !isLoopback(host)) this.#world.remark(remark);
       return true;
     }
     if (isWildcard(own)) return own !== '0.0.0.0' || !host.includes(':');

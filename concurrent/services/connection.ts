@@ -133,11 +133,19 @@ export class Connection {
     const lengthMax = this.#isStream ? readBytesMax : Infinity;
     flow.inFlight += bytes.length;
     for (let at = 0; at < bytes.length; ) {
-      const piece = bytes.subarray(at, at + (isUneven && at === 0 ? segmentBytes : lengthMax));
       const { data, from: writer } = queue.at(-1) ?? {};
-      const joins = at === 0 && (isUneven || (data?.step === step && writer?.call === from.call));
+      const joins =
+        at === 0 &&
+        data !== undefined &&
+        data.length < lengthMax &&
+        (isUneven || (data.step === step && writer?.call === from.call));
+      const filled = joins ? data.length : 0;
+      // Small writes fill the first segment together.
+      const segment = segmentBytes - (queue.length === 1 && filled < segmentBytes ? filled : 0);
+      const length = Math.min(lengthMax - filled, isUneven && at === 0 ? segment : Infinity);
+      const piece = bytes.subarray(at, at + length);
       at += piece.length;
-      if (joins && data !== undefined && data.length + piece.length <= lengthMax) {
+      if (joins) {
         data.chunks.push(piece);
         data.length += piece.length;
         continue;
@@ -170,6 +178,8 @@ export class Connection {
     const { inFlight } = this.#flows[opposite[side]];
     const { hasFirstSteps } = this.#world.parts.program;
     this.hasCrashed = true;
+    // What a process wrote before its own exit is still sent.
+    if (this.ends[side]!.owner.process.exit) return this.close(side);
     this.read(side);
     const arrive = (): void => {
       this.#flows[side].isCut = true;
@@ -211,6 +221,10 @@ export class Connection {
 
   /** The kernel resets a socket that is closed with unread data. In half of the runs, the packets in flight count as such. */
   close(side: Side): void {
+    const [queue, flow] = [this.#queues[side], this.#flows[side]];
+    // The kernel never got the rest of an unfinished write.
+    while (this.#isStream && flow.inFlight > windowBytes && queue.at(-1)?.data)
+      flow.inFlight -= queue.pop()!.data!.length;
     const { inFlight, paused } = this.#flows[opposite[side]];
     if (inFlight > 0 && (paused ? this.#isStream : this.#isUneven)) this.reject(side);
     else this.finish(side);

@@ -35,6 +35,7 @@ class Handle {
   readonly #isShared: boolean;
   #address = '0.0.0.0';
   #port = 0;
+  #hasRef = true;
   #peer: readonly [port: number, host: string] | undefined;
   #close: (() => void) | undefined;
 
@@ -45,15 +46,7 @@ class Handle {
     this.#network = network;
     this.#origin = world.origin();
     this.#enter = world.bind(this.#origin);
-    for (const name of [
-      'ref',
-      'unref',
-      'setTTL',
-      'recvStart',
-      'recvStop',
-      'getSendQueueSize',
-      'getSendQueueCount',
-    ])
+    for (const name of ['setTTL', 'recvStart', 'recvStop', 'getSendQueueSize', 'getSendQueueCount'])
       Reflect.set(this, name, () => 0);
     for (const name of [
       'setBroadcast',
@@ -64,6 +57,14 @@ class Handle {
       'setMulticastInterface',
     ])
       Reflect.set(this, name, () => void world.refuse(`${name} of a UDP socket`));
+  }
+
+  ref(): void {
+    this.#hasRef = true;
+  }
+
+  unref(): void {
+    this.#hasRef = false;
   }
 
   lookup(host: string | undefined, callback: AnyFunction): void {
@@ -90,6 +91,7 @@ class Handle {
     const close = binding.open(`udp ${this.#port}`, receive, this.#isShared);
     if (typeof close === 'string') return errnoOf(close);
     this.#close = close;
+    self.handles.add(() => this.#hasRef && this.onmessage !== undefined);
     this.#address = binding.address!;
     return 0;
   }

@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
 import { Volume } from 'memfs';
+import type { Life } from '../control/control.ts';
 import { fileError } from './file-errors.ts';
 import { errnoOf } from './system-error.ts';
 
@@ -32,6 +33,8 @@ const [copiedBytesMax, blockBytes] = [64 << 20, 4096];
 export class Disk {
   /** The paths that the host has created, written or removed. */
   readonly changed = new Set<string>();
+  /** The processes that have used each path, and whether they did so synchronously. */
+  readonly users = new Map<string, Map<Life, boolean>>();
   readonly #durable = new Map<Inode, Durable>();
   /** The paths that have been looked up on the real disk, and whether each is a folder there. */
   readonly #copied = new Map<string, boolean>();

@@ -48,7 +48,6 @@ export class Faults {
   readonly #paused = new Set<Target>();
   /** The targets whose recovery the scheduler has been offered. */
   readonly #recovering = new Set<Target>();
-  readonly #signalled = new Set<Process>();
   /** How often each host has exited with a failure since the last fault. */
   readonly #exits = new Map<Target, number>();
   #hasInjected = false;
@@ -151,7 +150,7 @@ export class Faults {
   /** A service that shuts down refuses connections, as one that has crashed does. */
   onSignal(process: Process): void {
     this.#hasInjected = true;
-    this.#signalled.add(process);
+    process.isSignalled = true;
   }
 
   /** Ends a process that has exited or was killed. */
@@ -160,7 +159,7 @@ export class Faults {
     const target = this.targets.find((one) => one.machine === machine)!;
     this.#strike(machine);
     target.host!.crash();
-    if (this.#signalled.has(process)) this.#outages.add(target);
+    if (process.isSignalled) this.#outages.add(target);
     return target;
   }
 
@@ -175,7 +174,8 @@ export class Faults {
     if (!isExcused && (handled || !exit!.isSuccess))
       recording.fail(handled?.finding ?? uncaught('exit', exit!.error));
     const target = this.stop(process);
-    if (!isExcused || exit!.isSuccess || this.#signalled.has(process)) return;
+    if (!isExcused || exit!.isSuccess) return;
+    if (process.isSignalled) return this.#world.remark(`After a signal, ${exit!.error.message}.`);
     recording.remarks.push(`After a fault or a delay, ${exit!.error.message} and was restarted.`);
     if (!this.#backOff(target))
       recording.fail(handled?.finding ?? uncaught('repeated exit', exit!.error));

@@ -37,6 +37,52 @@ function failure(message: string, cause: unknown, signal: Signal): unknown {
   return new TypeError(message, { cause: closed });
 }
 
+/** The reason why Node's `fetch` would not send the message. A proxy that forwards all headers meets these. */
+function refusalOf({ headers, body }: Message): Error | undefined {
+  const error = (text: string, code: string): Error => Object.assign(new Error(text), { code });
+  const invalid = ['transfer-encoding', 'keep-alive', 'upgrade'].find((name) => name in headers);
+  if (invalid) return error(`invalid ${invalid} header`, 'UND_ERR_INVALID_ARG');
+  if ('expect' in headers) return error('expect header not supported', 'UND_ERR_NOT_SUPPORTED');
+  return Buffer.isBuffer(body) &&
+    body.length > 0 &&
+    Number(headers['content-length'] ?? body.length) !== body.length
+    ? error(
+        'Request body length does not match content-length header',
+        'UND_ERR_REQ_CONTENT_LENGTH_MISMATCH',
+      )
+    : undefined;
+}
+
+function defaultHeaders({ url, headers, mode }: Request): Record<string, string> {
+  const encodings = `${url.startsWith('https:') ? 'br, ' : ''}gzip, deflate`;
+  return {
+    'accept-language': '*',
+    'sec-fetch-mode': mode,
+    'user-agent': 'node',
+    'accept-encoding': headers.has('range') ? 'identity' : encodings,
+  };
+}
+
+/** Adds what the constructor of a response cannot set. */
+function asFetched(response: Response, url: string, isRedirected: boolean): Response {
+  const value = (): never => {
+    throw new TypeError('immutable');
+  };
+  Object.defineProperties(response.headers, {
+    set: { value },
+    append: { value },
+    delete: { value },
+  });
+  const clone = (): Response =>
+    asFetched(Response.prototype.clone.call(response), url, isRedirected);
+  return Object.defineProperties(response, {
+    url: { value: url },
+    redirected: { value: isRedirected },
+    type: { value: 'basic' },
+    clone: { value: clone, writable: true, configurable: true },
+  });
+}
+
 function send(
   { url, method, headers, body }: Message,
   signal: Signal,
@@ -60,6 +106,8 @@ function send(
     const request = http
       .request(options, resolve)
       .on('error', (cause) => reject(failure('fetch failed', cause, signal)));
+    // Unlike node:http, `fetch` sends `patch` in lower case.
+    request.method = method;
     if (body instanceof Readable) body.on('error', (error) => request.destroy(error)).pipe(request);
     else request.end(body);
   });
@@ -127,11 +175,16 @@ export async function simulatedFetch(
   let message: Message = {
     url: new URL(request.url),
     method: request.method,
-    headers: Object.fromEntries(request.headers),
+    headers: {
+      ...(!world.parts.program.hasFirstSteps && defaultHeaders(request)),
+      ...Object.fromEntries(request.headers),
+    },
     body: content ?? undefined,
   };
   for (let count = 0; ; count++) {
     signal?.throwIfAborted();
+    const refusal = refusalOf(message);
+    if (refusal) throw failure('fetch failed', refusal, signal);
     const answer = await send(message, signal);
     const { statusCode: status = 0, statusMessage: statusText = '' } = answer;
     if (redirects.includes(status) && answer.headers.location && request.redirect !== 'manual') {
@@ -147,9 +200,10 @@ export async function simulatedFetch(
     );
     const isEmpty = withoutBody.includes(status) || message.method === 'HEAD';
     if (isEmpty) answer.resume();
-    return Object.defineProperties(
+    return asFetched(
       new Response(isEmpty ? null : bodyOf(answer, signal), { status, statusText, headers }),
-      { url: { value: message.url.href }, redirected: { value: count > 0 } },
+      message.url.href,
+      count > 0,
     );
   }
 }

@@ -1,9 +1,10 @@
 /** The errors of Linux for the file operations that memfs would allow, or would refuse with another code. */
 import fs from 'node:fs';
-import { dirname, sep } from 'node:path';
+import { basename, dirname, sep } from 'node:path';
 import type { Volume } from 'memfs';
 
 const { O_RDWR, O_WRONLY } = fs.constants;
+const nameBytesMax = 255;
 
 /** The error of a path whose folder cannot be reached. */
 function folderError(volume: Volume, path: string): string | undefined {
@@ -46,6 +47,18 @@ export function fileError(
 ): string | undefined {
   if (typeof first === 'number')
     return volume._core.fds[first] && descriptorError(name, volume._core.fds[first]);
+  if (
+    name !== 'exists' &&
+    name !== 'symlink' &&
+    Buffer.byteLength(basename(String(first))) > nameBytesMax
+  )
+    return 'ENAMETOOLONG';
+  if (
+    name === 'mkdir' &&
+    volume.existsSync(String(first)) &&
+    volume.statSync(String(first)).isFile()
+  )
+    return 'EEXIST';
   if (!/^(rename|link|unlink|rmdir|mkdir|open)$/.test(name) || Object(second).recursive)
     return undefined;
   const [path, other] = [String(first), String(second)];

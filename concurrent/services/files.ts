@@ -5,12 +5,15 @@ import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { fs as memfs } from 'memfs';
+import type { Life } from '../control/control.ts';
 import type { AnyFunction } from '../control/globals.ts';
 import type { Disk } from './disk.ts';
 import { excerpt, type Origin, type World } from './world.ts';
 
 type SystemCall = readonly [name: string, ...args: unknown[]];
 
+/** `node:fs/promises` writes a file in pieces of this size. */
+const promisedWriteBytesMax = 512 << 10;
 const withTwoPaths = /^(rename|copyFile|cp|link|symlink)$/;
 const reads = /^(access|exists|[fl]?stat|statfs|read.*|realpath|opendir|close)$/;
 const unsupported = /^(watch|watchFile|openAsBlob|glob|mkdtempDisposable)$/;
@@ -37,7 +40,11 @@ export function isDevice(path: string): boolean {
 }
 
 /** The system calls of one function. */
-function* systemCalls(name: string, args: readonly unknown[]): Generator<SystemCall, unknown> {
+function* systemCalls(
+  name: string,
+  args: readonly unknown[],
+  writeBytesMax: number,
+): Generator<SystemCall, unknown> {
   if (!/^(read|write|append)File$/.test(name)) return yield [name, ...args];
   const [file, data] = args;
   const given = args[name === 'readFile' ? 1 : 2];
@@ -51,7 +58,10 @@ function* systemCalls(name: string, args: readonly unknown[]): Generator<SystemC
   const descriptor = typeof file === 'number' ? file : yield ['open', file, flag ?? name[0], mode];
   try {
     if (name === 'readFile') return yield [name, descriptor, { encoding }];
-    yield ['write', descriptor, typeof data === 'string' ? Buffer.from(data, encoding) : data];
+    const view = typeof data === 'string' ? Buffer.from(data, encoding) : (data as DataView);
+    const bytes = Buffer.from(view.buffer, view.byteOffset, view.byteLength);
+    for (let at = 0; at === 0 || at < bytes.length; at += writeBytesMax)
+      yield ['write', descriptor, bytes.subarray(at, at + writeBytesMax)];
     if (flush) yield ['fsync', descriptor];
     return undefined;
   } finally {
@@ -81,6 +91,8 @@ class Operation {
   readonly #disk: Disk;
   readonly #origin: Origin;
   readonly #name: string;
+  #writeBytesMax = Infinity;
+  #isSync = false;
 
   constructor(world: World, disk: Disk, name: string) {
     this.#world = world;
@@ -90,6 +102,7 @@ class Operation {
   }
 
   now(args: readonly unknown[]): unknown {
+    this.#isSync = true;
     let result: unknown;
     this.#run(
       args,
@@ -114,6 +127,7 @@ class Operation {
   }
 
   async promised(args: unknown[]): Promise<unknown> {
+    if (!this.#world.parts.program.hasFirstSteps) this.#writeBytesMax = promisedWriteBytesMax;
     const data = args[1];
     if (
       /^(write|append)File$/.test(this.#name) &&
@@ -129,7 +143,16 @@ class Operation {
 
   #later(args: readonly unknown[], done: (error: unknown, value?: unknown) => void): void {
     const enter = this.#world.bind(this.#origin);
-    this.#run(args, (body) => this.#world.step(this.#origin, () => enter(body)), done);
+    const schedule = (body: () => void): void => {
+      const release = this.#origin.process.hold();
+      this.#world.step(this.#origin, () =>
+        enter(() => {
+          release();
+          body();
+        }),
+      );
+    };
+    this.#run(args, schedule, done);
   }
 
   #run(
@@ -137,7 +160,7 @@ class Operation {
     schedule: (body: () => void) => void,
     done: (error: unknown, value?: unknown) => void,
   ): void {
-    const calls = systemCalls(this.#name, this.#resolved(args));
+    const calls = systemCalls(this.#name, this.#resolved(args), this.#writeBytesMax);
     const advance = (call: SystemCall): IteratorResult<SystemCall> => {
       let value: unknown;
       try {
@@ -180,8 +203,22 @@ class Operation {
     });
   }
 
+  /** Real processes run in parallel, but nothing can stop a host between two synchronous calls. */
+  #noteUse(path: string): void {
+    const { users, changed } = this.#disk;
+    const { process } = this.#origin;
+    const own = users.get(path) ?? new Map<Life, boolean>();
+    users.set(path, own.set(process, this.#isSync || own.get(process) === true));
+    const living = [...own].filter(([{ isAlive }]) => isAlive);
+    if (changed.has(path) && living.length > 1 && living.some(([, isSync]) => isSync))
+      this.#world.remark(
+        'Hosts use the same file through synchronous functions. No other host ran between two such calls, so these races were not searched.',
+      );
+  }
+
   #perform([name, ...args]: SystemCall): unknown {
     const path = typeof args[0] === 'number' ? this.#disk.pathOf(args[0]) : String(args[0]);
+    if (path !== undefined && name !== 'mkdir') this.#noteUse(path);
     const note = (outcome: () => string): void => {
       // Modules and other files that the host only reads would fill the report.
       if (name === 'close' || !(isWrite(name, args) || this.#disk.changed.has(path!))) return;

@@ -87,10 +87,12 @@ export class HostProcesses<T> {
     return new Promise((resolve, reject) => {
       const onCrash = (): void => reject(this.#error(process.exit ? 'exited' : 'crashed'));
       process.onCrash.add(onCrash);
+      const release = this.isStarting ? undefined : process.hold();
       control
         .enter({ ...(control.owner ?? noCall), process }, async () => body())
         .then(resolve, reject)
-        .finally(() => process.onCrash.delete(onCrash));
+        .finally(() => process.onCrash.delete(onCrash))
+        .finally(release);
     });
   }
 }

@@ -58,7 +58,10 @@ export function requestTimeouts({ parts }: World, server: net.Server): Watch | u
       const due = (begunAt ?? Date.now()) + limit;
       const delay = due + period - ((due - listenedAt) % period) - Date.now();
       if (delay < 2 ** 31)
-        timer = setTimeout(() => server.listening && !isInFlight() && expire(socket), delay);
+        timer = setTimeout(
+          () => server.listening && !isInFlight() && expire(socket),
+          delay,
+        ).unref();
     };
     socket.on('data', update).on('close', update);
     process.nextTick(update);

@@ -46,6 +46,7 @@ export function listen(parts: Parts, server: Server, args: readonly unknown[]): 
     void Object.assign(result, addressInfo(binding.address!, port));
   server._pipeName = path;
   server._handle = { close, ref() {}, unref() {}, ...(!path && { getsockname }) };
+  world.process.handles.add(() => server.listening && !Reflect.get(server, '_unref'));
   if (signal) addAbortListener(signal, () => server.close());
   process.nextTick(() => server.listening && server.emit('listening'));
   return server;

@@ -6,6 +6,7 @@ import { type AnyFunction, around, aroundValue } from '../control/globals.ts';
 import { uncaught } from '../finding.ts';
 import type { HostOptions } from '../options.ts';
 import type { Faults } from './faults.ts';
+import { divertSettings, environment } from './process-settings.ts';
 import { systemError } from './system-error.ts';
 import type { Process, World } from './world.ts';
 
@@ -31,22 +32,17 @@ const emitterMethods = [
   'listenerCount',
 ];
 
-function environment(given: HostOptions['env']): NodeJS.ProcessEnv {
-  const entries = Object.entries({ ...process.env, ...given }).flatMap(([name, value]) =>
-    value === undefined ? [] : [[name, String(value)]],
-  );
-  return new Proxy(Object.fromEntries(entries), {
-    set: (env, name, value) => Reflect.set(env, name, String(value)),
-  });
-}
-
 /** Prepares the running process. `file` is that of its program, if it has one. */
 export function setUpProcess(world: World, env: HostOptions['env'], file?: string): void {
   const own = world.process;
-  if (env ?? file) own.properties.env = environment(env);
+  if (env ?? file) own.properties.env = environment(world, env);
   if (file === undefined) return;
   // A test runner's channel to its parent is not the service's.
-  Object.assign(own.properties, { argv: [process.execPath, file], send: undefined });
+  Object.assign(own.properties, {
+    argv: [process.execPath, file],
+    send: undefined,
+    exitCode: undefined,
+  });
   own.handle = (kind, error, promise) => handle(world, own, kind, [error, promise]);
 }
 
@@ -78,11 +74,47 @@ export function failProgram({ process: own }: World, error: unknown): void {
   process.exit(1);
 }
 
+/** Packages such as signal-exit learn of an event by replacing `process.emit`. */
+function emit({ properties, events }: Process, event: string, ...args: unknown[]): unknown {
+  const replaced = properties.emit as AnyFunction | undefined;
+  return replaced ? replaced.call(process, event, ...args) : events.emit(event, ...args);
+}
+
+/**
+ * A program that got a signal, or has set an exit code, ends when it runs out of work. Any other stays, for `host.call`.
+ * Returns whether one needs a turn for that.
+ */
+export function endIdleProgram(simulation: Simulation): boolean {
+  const { world } = simulation;
+  const { control } = world.parts;
+  for (const own of world.processes) {
+    const code = Number(own.properties.exitCode ?? 0);
+    if (!own.handle || !own.isAlive || own.isPaused || !(own.isSignalled || code)) continue;
+    const wasDrained = own.isDrained;
+    own.isDrained =
+      ![...own.handles].some((isActive) => isActive()) &&
+      !control.time.hasRef(() => world.process === own);
+    if (!own.isDrained) continue;
+    const enter = world.bind({ call: 0, process: own });
+    const end = (): unknown =>
+      wasDrained
+        ? exit(simulation, code, `ended with exit code ${code}`)
+        : emit(own, 'beforeExit', code);
+    control.inTurn(() => enter(end));
+    return true;
+  }
+  return false;
+}
+
 /** It throws, because nothing else stops the code that follows the call. */
-function exit({ world, faults }: Simulation, code: unknown): never {
+function exit(
+  { world, faults }: Simulation,
+  code: unknown,
+  how = `called process.exit(${code})`,
+): never {
   const own = world.process;
   if (own.exit !== undefined) throw own.exit.error;
-  const error = new Error(`${own.machine.name} called process.exit(${code})`);
+  const error = new Error(`${own.machine.name} ${how}`);
   if (own.handle === undefined) {
     world.parts.recording.fail(uncaught('exit', error));
     throw error;
@@ -90,7 +122,7 @@ function exit({ world, faults }: Simulation, code: unknown): never {
   own.exit = { error, isSuccess: Number(code) === 0 };
   world.note(world.origin(), () => `exits with code ${code}`);
   try {
-    own.events.emit('exit', Number(code));
+    emit(own, 'exit', Number(code));
   } finally {
     faults.onExit(own);
   }
@@ -128,11 +160,13 @@ function kill({ world, faults }: Simulation, pid: number, given: unknown = 'SIGT
   if (name === undefined || /STOP|TSTP|TT/.test(name)) throw world.refuse(`The signal ${given}`);
   const origin = { ...world.origin(), call: 0, column: undefined, process: target };
   const enter = world.bind(origin);
+  const release = target.hold();
   world.step(world.origin(), () =>
     enter(() => {
+      release();
       world.note(origin, () => `gets ${name}`);
       faults.onSignal(target);
-      const isHandled = name !== 'SIGKILL' && target.events.emit(name, name, number);
+      const isHandled = name !== 'SIGKILL' && emit(target, name, name, number);
       if (!isHandled && !/CHLD|CONT|PIPE|URG|USR1|WINCH/.test(name)) faults.stop(target);
     }),
   );
@@ -159,6 +193,7 @@ export function divertProcess(
     return restore;
   };
   return [
+    ...divertSettings(() => current()?.world),
     ...['env', 'argv', 'send'].map(ownProperty),
     ...[...emitterMethods, 'emit'].map((key) =>
       around(process, key, (original, self, args) => {
@@ -181,7 +216,12 @@ export function divertProcess(
       current() && Number(pid) >= firstPid ? kill(current()!, Number(pid), signal) : original(),
     ),
     around(process, 'exit', (original, _, [code]) =>
-      current() ? exit(current()!, code ?? process.exitCode ?? 0) : original(),
+      current()
+        ? exit(
+            current()!,
+            code ?? current()!.world.process.properties.exitCode ?? process.exitCode ?? 0,
+          )
+        : original(),
     ),
   ];
 }

@@ -18,7 +18,7 @@ import { Faults } from './faults.ts';
 import { HostProcesses } from './host.ts';
 import { Programs } from './modules/programs.ts';
 import { isLoopback, Network } from './network.ts';
-import { divertProcess, programIo, setUpProcess } from './process-object.ts';
+import { divertProcess, endIdleProgram, programIo, setUpProcess } from './process-object.ts';
 import { Sockets } from './sockets.ts';
 import { divertUndici } from './undici.ts';
 import { World } from './world.ts';
@@ -35,6 +35,9 @@ interface Shared {
 
 /** A server that does not answer must not keep the check from ending. */
 const lastQueriesMillis = 10_000;
+
+const sharedModules =
+  'The replicas and restarts of a host that is a function share the variables of modules. Those of a file do not.';
 
 const checks = new WeakMap<Control, Shared>();
 
@@ -59,6 +62,8 @@ export class Services implements Simulation {
   readonly #shared: Shared;
   readonly #random: () => number;
   readonly #disks = new Map<unknown, Disk>();
+  /** The text of each function that has started a host. */
+  readonly #functions = new Set<string>();
   readonly #bridges: Bridge[] = [];
   /** The named databases of each server. */
   readonly #named = new Map<string, Set<string>>();
@@ -75,6 +80,7 @@ export class Services implements Simulation {
     this.#shared.hasUndici ||= divertUndici(parts.control, () => this.#shared.current?.world);
     parts.scheduler.faults = () => this.faults.events();
     parts.scheduler.isHoldingPackets = () => this.network.isHolding;
+    parts.scheduler.continueStep = () => endIdleProgram(this);
     parts.scheduler.hasOutage = () => this.faults.hasOutage;
     parts.scheduler.hasTicks = parts.program.hasTicks === true;
     parts.recording.stepCost = 3;
@@ -121,7 +127,12 @@ export class Services implements Simulation {
       setUpProcess(world, env, file);
       return start() as T;
     };
-    if (typeof main === 'function') return prepared(main);
+    if (typeof main === 'function')
+      return prepared(() => {
+        if (this.#functions.has(String(main))) world.remark(sharedModules);
+        this.#functions.add(String(main));
+        return main();
+      });
     this.#shared.programs ??= new Programs(world.parts.control);
     const file = this.#shared.programs.find(main);
     return prepared(this.#shared.programs.main(world, file, this.#disks.size), file);

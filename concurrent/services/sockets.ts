@@ -99,7 +99,7 @@ export class Sockets {
     const isSet = Number(millis) > 0 && !socket.destroyed;
     clearTimeout(this.#idleTimers.get(socket));
     const timer = isSet ? setTimeout(() => socket.emit('timeout'), Number(millis)) : undefined;
-    this.#idleTimers.set(socket, timer);
+    this.#idleTimers.set(socket, timer?.unref());
     if (callback) socket[isSet ? 'once' : 'off']('timeout', callback as AnyFunction);
     return Object.assign(socket, { timeout: millis });
   }
@@ -266,13 +266,25 @@ function replaceHandle(socket: Socket, connection: Connection, side: Side): void
           Number(address.port.slice('tcp '.length)),
         );
   };
+  let hasRef = true;
+  const setRef = (value: boolean): Socket => {
+    hasRef = value;
+    return socket;
+  };
+  connection.ends[side]!.owner.process.handles.add(
+    () =>
+      !socket.destroyed &&
+      (socket.connecting ||
+        socket.writableLength > 0 ||
+        (hasRef && !Reflect.get(socket, '_readableState').ended)),
+  );
   Object.defineProperty(socket, 'pending', {
     get: () => socket.connecting || socket.destroyed,
     configurable: true,
   });
   Object.assign(socket, {
-    ref: () => socket,
-    unref: () => socket,
+    ref: () => setRef(true),
+    unref: () => setRef(false),
     _read: () => connection.read(side),
     _getsockname: () => nameOf(side === 'client'),
     _getpeername: () => nameOf(side !== 'client'),

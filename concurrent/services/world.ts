@@ -30,6 +30,13 @@ export class Process implements Life {
   handled: { readonly error: unknown; readonly finding: Finding } | undefined;
   /** Set by `process.exit`, which throws the error. */
   exit: { readonly error: Error; readonly isSuccess: boolean } | undefined;
+  /** Its working directory, if it has changed that. */
+  folder: string | undefined;
+  isSignalled = false;
+  /** For each of its sockets and file operations: whether that keeps it running. */
+  readonly handles = new Set<() => boolean>();
+  /** It has had no work since its last `beforeExit`. */
+  isDrained = false;
   readonly #own = new Map<object, unknown>();
 
   constructor(machine: Machine) {
@@ -40,6 +47,13 @@ export class Process implements Life {
   own<T>(key: object, create: () => T): T {
     if (!this.#own.has(key)) this.#own.set(key, create());
     return this.#own.get(key) as T;
+  }
+
+  /** Keeps it running until the returned function is called. */
+  hold(): () => void {
+    const handle = (): boolean => true;
+    this.handles.add(handle);
+    return () => void this.handles.delete(handle);
   }
 
   crash(): void {
@@ -120,6 +134,12 @@ export class World {
     const prefix = !isHost ? '  ' : column === undefined ? '' : `c${column + 1}: `;
     const place = isHost ? process.machine.name : column;
     this.parts.recording.add(place, () => prefix + text(), where, group);
+  }
+
+  /** Names something that an `ok` does not cover. */
+  remark(text: string): void {
+    const { remarks } = this.parts.recording;
+    if (!remarks.includes(text)) remarks.push(text);
   }
 
   /** Makes the verdict `unknown`, and returns an error for the code. */

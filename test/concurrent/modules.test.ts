@@ -99,6 +99,42 @@ test.each<[string, string, Files]>([
     process.env.N = 1; next(process.env.N, process.listenerCount('SIGTERM'))`,
     {},
   ],
+  [
+    'the end of a program that has shut down',
+    `import net from 'node:net'; import dgram from 'node:dgram'; import fs from 'node:fs/promises'; import { once } from 'node:events';
+    const server = net.createServer((socket) => socket.unref().pipe(socket)).listen(0, '127.0.0.1', () => process.kill(process.pid));
+    process.once('beforeExit', () => setTimeout(() => seen.push('more'), 2)).prependListener('exit', (code) => seen.push(code));
+    process.on('SIGTERM', async () => {
+      setTimeout(() => process.exit(1), 50_000).unref(); AbortSignal.timeout(50_000); server.unref();
+      const socket = net.connect(server.address().port, '127.0.0.1').setTimeout(50_000); socket.write('a');
+      seen.push(String(await once(socket, 'data'))); socket.unref();
+      const udp = dgram.createSocket('udp4').bind(0, '127.0.0.1', () => udp.send('b', udp.address().port, '127.0.0.1'));
+      seen.push(String((await once(udp, 'message'))[0])); udp.close();
+      seen.push((await fs.stat('.')).isDirectory());
+    })`,
+    {},
+  ],
+  [
+    'its folder, its environment and a replaced emit',
+    `import fs from 'node:fs'; import own from 'node:process';
+    process.chdir(fs.mkdtempSync(import.meta.dirname + '/d')); fs.writeFileSync('.env', 'FROM_FILE=1'); process.loadEnvFile();
+    seen.push(fs.readdirSync(process.cwd()), process.env.FROM_FILE, own === process, global.process === process, Intl.DateTimeFormat().format() === new Date().toLocaleDateString());
+    for (const name of ['.env', 'x'.repeat(256)]) await fs.promises.mkdir(name, { recursive: true }).catch(({ code }) => seen.push(code));
+    await import('./bare.mjs').catch(({ name }) => seen.push(name));
+    const { emit } = process; process.emit = function (event) { if (event === 'exit') seen.push(event); return emit.apply(this, arguments) };
+    setTimeout(() => process.exit(), 2)`,
+    { 'bare.mjs': "import d from './d.json'", 'd.json': '1' },
+  ],
+  [
+    'the headers and methods of fetch',
+    `import http from 'node:http'; import { once } from 'node:events';
+    const server = http.createServer(({ headers }, r) => r.end(JSON.stringify({ ...headers, host: 0 }))).listen(0, '127.0.0.1'); await once(server, 'listening');
+    const send = (more) => fetch('http://127.0.0.1:' + server.address().port, { method: 'POST', body: 'a', ...more });
+    for (const name of ['transfer-encoding', 'keep-alive', 'upgrade', 'expect', 'content-length']) await send({ headers: { [name]: '9' } }).catch(({ cause }) => seen.push(cause.code));
+    const answer = await send(); seen.push(answer.clone().url === answer.url, answer.type, await answer.json(), (await send({ method: 'patch' })).status);
+    try { answer.headers.delete('date') } catch ({ name }) { seen.push(name) } server.close()`,
+    {},
+  ],
 ])('a host agrees with Node on %s', async (_, main, files) => {
   const head =
     "export const seen = []; process.on('exit', () => console.log(JSON.stringify(seen)));";
@@ -111,7 +147,7 @@ test.each<[string, string, Files]>([
 test('each host and each restart has its own modules, packages, globals and environment', async () => {
   const file = project({
     'server.js': `let n = 0; globalThis.kept ??= { n: 0 }; const once = global[Symbol.for('once')] ??= { n: 0 };
-      if (require.main === module) ${serving("[++n, ++require('dep').n, (await import('./e.mjs')).next(), ++kept.n, ++once.n, process.env.WHO += '!']")}`,
+      if (require.main === module) ${serving("[++n, ++require('dep').n, (await import('./e.mjs')).next(), ++kept.n, ++once.n * ++(process.__kept ??= { n: 0 }).n, process.env.WHO += '!']")}`,
     'node_modules/dep/index.js': 'exports.n = 0',
     'e.mjs': 'let n = 0; export const next = () => ++n',
   });
@@ -126,7 +162,7 @@ test('each host and each restart has its own modules, packages, globals and envi
     expect(answers.map(String)).toEqual([
       '1,1,1,1,1,a!',
       '1,1,1,1,1,7!',
-      '2,2,2,2,2,a!!',
+      '2,2,2,2,4,a!!',
       '1,1,1,1,1,a!',
     ]);
   });
@@ -220,6 +256,17 @@ test.each([
   ],
   [`require('http').get = () => {}; ${serving('1')}`, /^\[ok] All hosts share node:http.get/],
   [`const fs = require('fs'); ${serving("fs.close(fs.openSync('/dev/null')) ?? 1")}`, /^\[ok]/],
+  ['process.exitCode = 2', /^\[violation].*ended with exit code 2/s],
+  ["process.env.TZ = 'Pacific/Chatham'", /^\[unknown].*TZ=Pacific/s],
+  [
+    "require('fs').writeFileSync(__dirname + '/n.json', '1'); require('./n.json')",
+    /^\[unknown].*the host has written/s,
+  ],
+  ["import('./server.js?again')", /^\[unknown].*second instance/s],
+  [
+    `import http from 'http'; const require = () => http; ${serving('1')} await new Promise((go) => setTimeout(go, 50))`,
+    /^\[ok] api listens before/,
+  ],
   ['let let', /^\[unknown].*server.js.*does not compile/s],
 ])('%s gives %s', async (text, expected) => {
   const before = http.get;
@@ -237,6 +284,32 @@ test('a service that exits after a fault is restarted, and must come up', async 
     );
   expect((await failing(1)).remarks?.[0]).toMatch(/exit\(1\) and was restarted/);
   expect(summary(await failing(Infinity))).toMatch(/^\[violation].*process.exit\(1\)/s);
+});
+
+test('an ok names the imports from CommonJS that Node may not find', async () => {
+  const file = project({
+    'main.mjs': "import { a } from './plain.cjs'; import { b } from './hidden.cjs'",
+    'plain.cjs': 'exports.a = 1',
+    'hidden.cjs': 'Object.assign(exports, { b: 1 })',
+  });
+  const create = (env: Env) => env.host('a', file).then(() => ({ act: () => env.work() }));
+  const { remarks } = await check({ create, calls: { act: {} }, atEnd: () => true, runs: 8 });
+  expect(remarks).toEqual([expect.stringContaining('hidden.cjs')]);
+});
+
+test('an answer that was written before process.exit arrives', async () => {
+  const file = project({
+    'server.js':
+      "require('http').createServer((_, r) => r.end('1', () => process.exit())).listen(80)",
+  });
+  async function create(env: Env) {
+    await env.host('api', file);
+    let answer: Promise<unknown> | undefined;
+    return { act: () => (answer ??= get().catch(() => env.assert(false, 'lost'))) };
+  }
+  expect(summary(await check({ create, calls: { act: {} }, runs: 20, earlyTimersMax: 0 }))).toBe(
+    '[ok]',
+  );
 });
 
 test('a signal reaches one host, and ends it unless it is handled', async () => {

@@ -165,7 +165,10 @@ describe('the replicated service', () => {
   test('passes, and takes every action', async () => {
     const result = await check({ ...replicationTest(), runs: 30 });
     expect(summary(result)).toBe('[ok]');
-    expect(result.remarks).toEqual(['Not observed, but inferred: votes, started of Replication.']);
+    expect(result.remarks).toEqual([
+      expect.stringContaining('share the variables of modules'),
+      'Not observed, but inferred: votes, started of Replication.',
+    ]);
   }, 120_000);
 
   test('fails if a primary answers a read by itself', async () => {

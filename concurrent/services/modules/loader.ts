@@ -1,12 +1,12 @@
 /** The modules of one simulated process: its `require` and its `import`. Packages are evaluated again too, so no state is shared. */
-import { dirname } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { nodeModule, nodeRequire } from '../../control/globals.ts';
 import type { World } from '../world.ts';
 import type { Realm } from './realm.ts';
 import { type Dependency, hooksName } from './rewrite.ts';
-import type { Source, Sources } from './sources.ts';
+import type { Source, Sources, Way } from './sources.ts';
 import { isTypeScript } from './typescript.ts';
 
 type Namespace = Record<string, unknown>;
@@ -84,6 +84,26 @@ export class Loader {
     return linked;
   }
 
+  /** Modules come from the real disk, and each is evaluated once. */
+  #find(id: string, from: string, way: Way): string {
+    const checked = (path: string): string => {
+      if (!this.#world.process.machine.disk?.changed.has(path)) return path;
+      throw this.#world.refuse(
+        `Loading ${basename(path)}, which the host has written,`,
+        'Read it with node:fs.',
+      );
+    };
+    if (/^(\.*\/|file:).*\.\w+$/.test(id))
+      checked(id.startsWith('file:') ? fileURLToPath(id) : resolve(dirname(from), id));
+    const path = checked(this.#sources.resolve(id, from, way));
+    if (id.includes('?') && this.#linked.has(path))
+      throw this.#world.refuse(
+        `A second instance of ${basename(path)}`,
+        'Import it without a query.',
+      );
+    return path;
+  }
+
   #source(path: string): Source {
     try {
       return this.#sources.get(path);
@@ -129,8 +149,7 @@ export class Loader {
       options || nodeModule.isBuiltin(id)
         ? this.#world.parts.control.outside(() => real()(id, options))
         : this.#sources.resolve(id, from, 'require');
-    const require = (id: string): unknown =>
-      this.#require(this.#sources.resolve(id, from, 'require'), parent);
+    const require = (id: string): unknown => this.#require(this.#find(id, from, 'require'), parent);
     return Object.assign(require, {
       resolve: Object.assign(resolve, { paths: (id: string) => real().paths(id) }),
       cache: this.#required,
@@ -186,7 +205,7 @@ export class Loader {
     const { filename, path } = module;
     const find = (id: unknown): string => this.#sources.resolve(String(id), filename, 'import');
     const load = async (id: unknown): Promise<Namespace> =>
-      (await this.#import(find(id))).namespace;
+      (await this.#import(this.#find(String(id), filename, 'import'))).namespace;
     const meta = dependencies && {
       url: pathToFileURL(filename).href,
       filename,
@@ -204,7 +223,7 @@ export class Loader {
     const require = this.#requireFrom(filename, module);
     if (filename === this.#entry) require.main = module;
     module.require = require;
-    return body(hooks, this.#global, this.#global, [
+    return body(hooks, this.#global, this.#global, Reflect.get(this.#global, 'process'), [
       module.exports,
       require,
       module,
@@ -240,7 +259,7 @@ export class Loader {
     linked.generator = start();
     linked.generator.next();
     for (const dependency of source.dependencies!) {
-      const other = this.#link(this.#sources.resolve(dependency.specifier, path, 'import'));
+      const other = this.#link(this.#find(dependency.specifier, path, 'import'));
       linked.imported.push([dependency, other]);
       for (const [own, name] of dependency.names)
         define(dependency.kind === 'import' ? imports : namespace, own, () =>
@@ -273,6 +292,28 @@ export class Loader {
     }
   }
 
+  #checkImport(path: string, { specifier, names, hasAttributes }: Dependency, other: Linked): void {
+    if (other.path.endsWith('.json') && hasAttributes === false)
+      throw new TypeError(`${path} must import ${specifier} with { type: 'json' }`);
+    for (const [, name] of names) {
+      if (name === undefined) continue;
+      if (other.generator && !(name in other.namespace))
+        throw new SyntaxError(`${path} imports ${name}, which ${specifier} does not export`);
+      if (
+        other.generator ||
+        name === 'default' ||
+        isNodes(other.path) ||
+        path.includes('node_modules')
+      )
+        continue;
+      // Node looks for the names of a CommonJS module in its text.
+      if (!String(this.#source(other.path).body).includes(`exports.${name} =`))
+        this.#world.remark(
+          `Whether Node finds the names that are imported from the CommonJS module ${specifier} was not checked.`,
+        );
+    }
+  }
+
   #execute(linked: Linked): Promise<unknown> | undefined {
     const { path, namespace, generator } = linked;
     if (generator === undefined) {
@@ -288,10 +329,8 @@ export class Loader {
     // The names of CommonJS modules are known only now.
     exportAll(linked);
     // TypeScript may name types.
-    for (const [{ specifier, names }, other] of isTypeScript(path) ? [] : linked.imported)
-      for (const [, name] of other.generator ? names : [])
-        if (name !== undefined && !(name in other.namespace))
-          throw new SyntaxError(`${path} imports ${name}, which ${specifier} does not export`);
+    for (const [dependency, other] of isTypeScript(path) ? [] : linked.imported)
+      this.#checkImport(path, dependency, other);
     const result = generator.next();
     return 'then' in result ? result : undefined;
   }

@@ -59,7 +59,7 @@ export class Programs {
 
   /** The function that starts the run's host number `position`. */
   main(world: World, path: string, position: number): () => Promise<unknown> {
-    const { recording } = world.parts;
+    const { recording, scheduler } = world.parts;
     const goals = this.#goals;
     const key = `${position} ${path}`;
     const isWarmUp = !goals.has(key) && !recording.isCreated;
@@ -73,11 +73,19 @@ export class Programs {
       const isObserved = isWarmUp && !goals.has(key);
       if (isObserved) goals.set(key, progress).set(path, progress);
       let onReady = (): void => {};
-      this.#onListening.set(world.process, () => ++progress.ports >= goal.ports && onReady());
+      let listenedAt = Infinity;
+      this.#onListening.set(world.process, () => {
+        listenedAt = scheduler.steps;
+        if (++progress.ports >= goal.ports) onReady();
+      });
       const loader = new Loader(world, this.#sources, realm, path);
       const evaluation = loader.run().finally(() => Object.assign(progress, { isEvaluated: true }));
       if (goal.isEvaluated) await evaluation;
       else evaluation.catch((error) => failProgram(world, error));
+      if (!recording.isCreated && scheduler.steps > listenedAt)
+        world.remark(
+          `${world.process.machine.name} listens before its top-level await has ended. The calls began only after that.`,
+        );
       if (progress.ports < goal.ports)
         await new Promise<void>((ready) => {
           const timer = setTimeout(ready, startMillisMax);

@@ -44,6 +44,7 @@ export class Realm {
   }
 
   builtin(name: string): unknown {
+    if (name === 'node:process') return this.processObject();
     if (!this.#builtins.has(name))
       this.#builtins.set(
         name,
@@ -52,9 +53,31 @@ export class Realm {
     return this.#builtins.get(name);
   }
 
+  /** The `process` of the running program. What that stores or replaces there is its own. */
+  processObject(): object {
+    const own = this.#world.process.properties;
+    const isNodes = (key: string | symbol): boolean =>
+      typeof key === 'symbol' ? Symbol.keyFor(key) === undefined : !/^__(?!proto__)/.test(key);
+    const ownerOf = (key: string | symbol): object =>
+      !Object.hasOwn(own, key) && isNodes(key) ? process : own;
+    const traps: ProxyHandler<object> = {
+      get: (_, key) => Reflect.get(ownerOf(key), key),
+      set: (_, key, value) => Reflect.set(own, key, value),
+      has: (_, key) => key in ownerOf(key),
+      ownKeys: () => [...new Set([...Reflect.ownKeys(own), ...Reflect.ownKeys(process)])],
+      getPrototypeOf: () => Object.getPrototypeOf(process),
+      getOwnPropertyDescriptor(_, key) {
+        const found = Reflect.getOwnPropertyDescriptor(ownerOf(key), key);
+        return found && ownerOf(key) !== own ? { ...found, configurable: true } : found;
+      },
+    };
+    return this.#world.process.own(process, () => new Proxy(own, traps));
+  }
+
   /** The `globalThis` of the running process. */
   globalObject(): object {
     const own = this.#world.process.own(this, () => ({}));
+    Object.assign(own, { process: this.processObject() });
     const ownerOf = (key: string | symbol): object =>
       !(key in own) && isNodes(key) ? globalThis : own;
     const proxy: object = new Proxy(own, {
@@ -94,7 +117,6 @@ export class Realm {
   }
 
   #load(name: string): unknown {
-    if (name === 'node:process') return process;
     const real = nodeRequire(name);
     this.#watch(name, real);
     if (!(name in lasting)) return real;

@@ -13,6 +13,7 @@ const defaultName = `${hooksName}Default`;
 /** An `import` or `export ... from` statement. */
 export interface Dependency {
   readonly specifier: string;
+  readonly hasAttributes?: boolean;
   readonly kind: 'import' | 'export' | 'export all';
   /** Each name in this module, and that in the other one. The namespace has none. */
   readonly names: readonly (readonly [own: string, other: string | undefined])[];
@@ -53,7 +54,12 @@ function dependencyOf(node: AnyNode): Dependency | undefined {
       return [one.local.name, one.type === 'ImportDefaultSpecifier' ? 'default' : undefined];
     },
   );
-  return { specifier, kind: node.type === 'ImportDeclaration' ? 'import' : 'export', names };
+  return {
+    specifier,
+    kind: node.type === 'ImportDeclaration' ? 'import' : 'export',
+    names,
+    hasAttributes: Object(node).attributes?.length > 0,
+  };
 }
 
 const gap = String.raw`(?:\s|/\*[^]*?\*/|//.*)*`;

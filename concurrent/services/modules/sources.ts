@@ -16,7 +16,7 @@ import {
 import { isTypeScript, TypeScript } from './typescript.ts';
 
 export interface Source {
-  /** Takes the loader's hooks, the global object twice, and the variables of CommonJS. */
+  /** Takes the loader's hooks, the global object twice, `process`, and the variables of CommonJS. */
   readonly body: AnyFunction;
   /** Only an ES module has them. */
   readonly dependencies?: readonly Dependency[] | undefined;
@@ -41,8 +41,8 @@ function compile(path: string, { code, dependencies }: Rewritten, isMixed = fals
   const filename = /[\\/]node_modules[\\/]/.test(path) ? path : path + hostSuffix;
   // The inner function lets a module declare its own `global`.
   const body = compileFunction(
-    `return function (${names}) {${code}\n}.apply(arguments[3][0], arguments[3])`,
-    [hooksName, 'globalThis', 'global'],
+    `return function (${names}) {${code}\n}.apply(arguments[4][0], arguments[4])`,
+    [hooksName, 'globalThis', 'global', 'process'],
     { filename, contextExtensions: testGlobals() },
   ) as AnyFunction;
   return { body, dependencies, isMixed };

@@ -4,6 +4,7 @@
  */
 import type { Test } from './options.ts';
 import { faultName, type Recording } from './run/recording.ts';
+import { remarksOnUndefined } from './run/snapshot.ts';
 
 /** The options that state a requirement. */
 export type Requirement = 'object' | 'spec' | 'always' | 'atEnd' | 'finalCalls' | 'recoveryMillis';
@@ -26,6 +27,7 @@ export class Accounts {
   readonly #counts = new Map<string, number>();
   /** The declared faults by their names, with the number of runs that declared each. */
   readonly #faults = new Map<string, { readonly kind: string; readonly runs: number }>();
+  readonly #undefinedVariables = new Set<string>();
   readonly #remarks = new Set<string>();
   readonly #actions = new Set<string>();
   #runs = 0;
@@ -36,12 +38,21 @@ export class Accounts {
     this.#test = test;
   }
 
-  add({ tried, declaredFaults, declaredActions, remarks, hasRace, hasSuccess }: Recording): void {
+  add({
+    tried,
+    declaredFaults,
+    declaredActions,
+    remarks,
+    undefinedVariables,
+    hasRace,
+    hasSuccess,
+  }: Recording): void {
     this.#runs++;
     this.#hasRace ||= hasRace;
     this.#hasSuccess ||= hasSuccess;
     for (const name of tried) this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
     for (const name of declaredActions) this.#actions.add(name);
+    for (const name of undefinedVariables) this.#undefinedVariables.add(name);
     for (const remark of remarks) if (this.#remarks.size < remarksMax) this.#remarks.add(remark);
     for (const [name, kind] of declaredFaults)
       this.#faults.set(name, { kind, runs: (this.#faults.get(name)?.runs ?? 0) + 1 });
@@ -70,7 +81,7 @@ export class Accounts {
 
   /** What an `ok` does not cover. */
   remarks(): readonly string[] {
-    const remarks = [...this.#remarks];
+    const remarks = [...this.#remarks, ...remarksOnUndefined(this.#undefinedVariables)];
     const untried = this.#untried().map(([name]) => name);
     if (untried.length > 0)
       remarks.push(`replay makes one run, which did not check ${untried.join(', ')}.`);

@@ -5,10 +5,12 @@ import { type TlaInput, tlaObject } from '../../harness/conformance/model/tla-ob
 import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
 import { locateModule, readSource } from '../../harness/files.ts';
 import { loadFor } from '../../harness/project-paths.ts';
+import { isRandom } from '../../harness/tla/compile/analysis.ts';
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
 import type { Spec, State } from '../../harness/tla/spec.ts';
 import { toPlain } from '../../harness/tla/values/convert.ts';
 import { show } from '../../harness/tla/values/print.ts';
+import { falseAssumption } from '../../harness/tla/variants.ts';
 import { readTrace } from '../../harness/validation/trace/trace.ts';
 import { validate } from '../../harness/validation/trace/validate.ts';
 import { type Finding, unknown, violation } from '../finding.ts';
@@ -44,15 +46,22 @@ export async function openTraceChecker({
   ...limits
 }: NonNullable<Test['spec']>): Promise<TraceChecker> {
   const spec = await openSpec(file);
+  const problem = falseAssumption(spec);
+  if (problem !== undefined) throw new TypeError(`spec: ${problem}`);
+  const { init, next } = (spec as LoadedSpec).specification;
+  const isSampled = [init, next].some((expr) => expr !== undefined && isRandom(expr));
   const header = { trace: 'lockstep', version: 1, ...limits } as const;
   const observations = observe && new ObservationChecker(spec as LoadedSpec, header);
   const checkActions = actionChecker(spec, JSON.stringify(header));
   return (recording) => {
     if (spec.undecided.length > 0)
       recording.remarks.push(
-        `A finite run cannot check ${spec.undecided.join(', ')} of ${spec.module}.`,
+        `Not checked: ${spec.undecided.join(', ')} of ${spec.module}. A checked PROPERTY has the form []P or [][A]_v, with any quantifier inside.`,
       );
-    return observations ? observations.check(recording) : checkActions(recording);
+    const found = observations ? observations.check(recording) : checkActions(recording);
+    if (!isSampled || found?.verdict !== 'violation') return found;
+    const doubt = `${spec.module} makes a random choice, and another outcome may explain this run. Choose with \\E instead.`;
+    return { ...found, verdict: 'unknown', explain: () => `${doubt}\n\n${found.explain()}` };
   };
 }
 

@@ -1,12 +1,12 @@
 /**
- * Records the states that `spec.observe` reads. It looks whenever the code yields, after each callback and at each `await`,
+ * Records the states that `spec.observe` reads. It looks after each callback, microtask and event of the scheduler,
  * because one turn of the event loop may handle several messages. oracles/observations.ts checks the states after the run.
  */
 import { createHook } from 'node:async_hooks';
 import { noCall } from '../control/control.ts';
 import { projectLine, stackFrames } from '../control/source-line.ts';
 import type { RunParts } from './requests.ts';
-import { changesOf, type Snapshot, snapshotOf } from './snapshot.ts';
+import { changesOf, type Snapshot, snapshotOf, undefinedIn } from './snapshot.ts';
 
 const callersMax = 4;
 
@@ -27,7 +27,14 @@ export function startObserving(parts: RunParts, observe: () => unknown): () => v
   });
   observer.record();
   hook.enable();
-  return () => void hook.disable();
+  parts.scheduler.afterEvent = () => {
+    if (parts.recording.isDetailed) locate();
+    observer.record();
+  };
+  return () => {
+    hook.disable();
+    parts.scheduler.afterEvent = undefined;
+  };
 }
 
 class Observer {
@@ -48,7 +55,7 @@ class Observer {
   record(): void {
     const { recording } = this.#parts;
     const [before, stack, origin] = [this.#last, this.#stack, this.#origin];
-    const values = this.#read((error) => recording.refuse(error));
+    const values = this.#read(true);
     [this.#last, this.#stack, this.#origin] = [values, [], undefined];
     if (values === undefined || values === before) return;
     const where =
@@ -65,24 +72,27 @@ class Observer {
 
   /** An assignment has no hook. The nearest line is that of the next send, timer, `await` or return from an async function. */
   locate(): void {
-    // In the middle of a step, `observe` may well fail.
-    if (this.#stack.length > 0 || this.#read(() => {}) === this.#last) return;
+    if (this.#stack.length > 0 || this.#read(false) === this.#last) return;
     const { control, lines } = this.#parts;
     const stack = control.outside(stackFrames).flatMap((frame) => projectLine([frame]) ?? []);
     this.#stack = [...new Set(stack)].slice(0, callersMax);
     this.#origin ??= lines?.current();
   }
 
-  /** An exception in an async hook would end the process. */
-  #read(onError: (error: unknown) => void): Snapshot | undefined {
+  /** An exception in an async hook would end the process. In the middle of a step, `observe` may well fail. */
+  #read(isEndOfStep: boolean): Snapshot | undefined {
     const { control, recording } = this.#parts;
     if (recording.isClosed || this.#isReading) return this.#last;
     this.#isReading = true;
     try {
       const values = control.enter(noCall, this.#observe);
-      return values === undefined ? this.#last : snapshotOf(values, this.#last);
+      const snapshot = values === undefined ? this.#last : snapshotOf(values, this.#last);
+      if (isEndOfStep)
+        for (const name of undefinedIn(values as Snapshot | undefined))
+          recording.undefinedVariables.add(name);
+      return snapshot;
     } catch (error) {
-      onError(error);
+      if (isEndOfStep) recording.refuse(error);
       return this.#last;
     } finally {
       this.#isReading = false;

@@ -30,6 +30,24 @@ export function snapshotOf(values: unknown, last: Snapshot | undefined): Snapsho
   return copied(values, last, []) as Snapshot;
 }
 
+/** The variables that are undefined, or have an undefined entry. */
+export function undefinedIn(values: Snapshot | undefined): readonly string[] {
+  if (values === undefined) return ['the whole state'];
+  return Object.keys(values).filter((name) => {
+    const value = values[name];
+    if (typeof value !== 'object') return value === undefined;
+    if (Array.isArray(value)) return value.includes(undefined);
+    return (types.isMap(value) ? [...value.values()] : Object.values(value!)).includes(undefined);
+  });
+}
+
+export function remarksOnUndefined(names: ReadonlySet<string>): readonly string[] {
+  if (names.size === 0) return [];
+  return [
+    `Where observe returned undefined, the last value was assumed: ${[...names].join(', ')}.`,
+  ];
+}
+
 /** Most looks find no change, so this allocates little. `last` is finite, so it ends on a circular value too. */
 function isSame(value: unknown, last: unknown, depth: number): boolean {
   if (value === undefined) return last !== undefined && depth <= entryDepth;

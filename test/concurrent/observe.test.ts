@@ -95,7 +95,8 @@ test.each([[{}], [{ left: 2 }], [undefined]])('a constant %j is vacuous', async 
 
 test('an ok names liveness, hidden variables and the actions that no run took', async () => {
   expect((await counting([1])).remarks).toEqual([
-    'A finite run cannot check PROPERTY LargeProp of Stride.',
+    'Not checked: PROPERTY LargeProp of Stride. A checked PROPERTY has the form []P or [][A]_v, with any quantifier inside.',
+    'The state was observed only when the code yielded to the event loop.',
     'Not observed, but inferred: stride of Stride.',
     'No run was seen to take Add.',
   ]);
@@ -143,6 +144,73 @@ test.each<[string, Parameters<typeof counting>, RegExp]>([
   expect(summary(await counting(...args))).toMatch(report);
 });
 
+test('calls that start in one turn are separate changes', async () => {
+  const result = await check({
+    create: (env) => ({
+      count: 0,
+      add(): Promise<unknown> {
+        this.count++;
+        return env.work();
+      },
+    }),
+    calls: { add: {} },
+    spec: { file: specFile('Stride'), observe: ({ count }) => ({ count }), ...single },
+  });
+  expect(summary(result)).toBe('[ok]');
+});
+
+test.each<[string, Parameters<typeof counting>]>([
+  ['the last value was assumed: count.', [[1, undefined]]],
+  [
+    'assumed: the whole state.',
+    [[1, 9], { observe: ({ count }) => (count === 9 ? undefined : { count }) }],
+  ],
+  ['not an initial state', [[2], { ...single, observe: ({ count }) => ({ count: count || 1 }) }]],
+  ['explained by several steps', [[1, 2, 4]]],
+])('an ok says: %s', async (remark, args) => {
+  expect((await counting(...args)).remarks?.join()).toContain(remark);
+});
+
+test('a violation names the values that it assumed', async () => {
+  expect(summary(await counting([1, undefined, 0], single))).toContain('was assumed: count.');
+});
+
+test('a false ASSUME is refused', async () => {
+  const file = specFile('Dice').replace(/\.tla$/, 'Flat.cfg');
+  await expect(counting([1], { file })).rejects.toThrow(/Dice.tla is false/);
+});
+
+test('a rejection that depends on a random choice is unknown', async () => {
+  const result = await counting([1, 2, 3], { ...single, file: specFile('Dice') });
+  expect(summary(result)).toMatch(/^\[unknown].*random choice/s);
+});
+
+describe.each([0, 1])('the types of observation %i', (at) => {
+  const mistyped = /^\[unknown].*differs only in type/s;
+  test.each<[object, RegExp]>([
+    [{}, /^\[ok]/],
+    [{ set: [2, 1] }, mistyped],
+    [{ byNumber: { 0: 5 } }, mistyped],
+    [{ byNumber: [5] }, mistyped],
+    [{ byNode: { a: 5 } }, mistyped],
+    [{ set: new Set([1, 3]) }, /^\[violation]/],
+    [{ byNumber: new Map([[0, 6]]) }, /^\[violation]/],
+  ])('%o gives %s', async (wrong, report) => {
+    const right = {
+      set: new Set([1, 2]),
+      byNumber: new Map([[0, 5]]),
+      byNode: new Map([['a', 5]]),
+    };
+    const observe = ({ count }: Counter) => ({
+      count,
+      data: { ...right, ...(count === at && wrong) },
+    });
+    expect(summary(await counting([1], { ...single, file: specFile('Shapes'), observe }))).toMatch(
+      report,
+    );
+  });
+});
+
 const circle: unknown[] = [];
 circle.push(circle);
 
@@ -167,7 +235,9 @@ describe('the replicated service', () => {
     expect(summary(result)).toBe('[ok]');
     expect(result.remarks).toEqual([
       expect.stringContaining('share the variables of modules'),
+      'The state was observed only when the code yielded to the event loop.',
       'Not observed, but inferred: votes, started of Replication.',
+      'Where observe returned undefined, the last value was assumed: view, lastNormal, log, logged, commit.',
     ]);
   }, 120_000);
 

@@ -148,7 +148,7 @@ test('calls that start in one turn are separate changes', async () => {
   const result = await check({
     create: (env) => ({
       count: 0,
-      add(): Promise<unknown> {
+      add(this: { count: number }): Promise<unknown> {
         this.count++;
         return env.work();
       },

@@ -12,8 +12,11 @@ import { excerpt } from '../services/world.ts';
 import { Generated, type Item } from './generated.ts';
 
 type Order = readonly Operation<Input>[];
-/** The calls follow each other at once, or each waits for the time at which it started, or ended, in the concurrent run. */
-type Timing = 'start' | 'end' | undefined;
+/**
+ * The calls follow each other at once, or each waits for the time at which it started, or ended, in the concurrent run.
+ * `apart` adds the duration of the longest call between any two starts.
+ */
+type Timing = 'start' | 'end' | 'apart' | undefined;
 
 type Observed = Pick<Recording, 'history' | 'tables' | 'finding'>;
 
@@ -29,6 +32,17 @@ const resultsOf = (order: Order): readonly Item[] =>
 const rowsOf = ({ tables = {} }: Observed): readonly Item[] =>
   Object.entries(tables).flatMap(([name, rows]) => rows.map((row): Item => [name, row]));
 const itemsOf = (run: Observed): readonly Item[] => [...resultsOf(run.history), ...rowsOf(run)];
+const longestCall = ({ times }: Recording): number =>
+  Math.max(0, ...[...times.values()].map(({ start, end }) => end - start));
+
+/** The earliest time of each call of a serial run, and then that of its end. */
+function timesOf(actual: Recording, order: Order, timing: Timing): readonly number[] {
+  if (timing === undefined) return [];
+  const times = order.map(({ input }) => actual.times.get(input)!);
+  if (timing !== 'apart') return [...times.map((time) => time[timing]), actual.endMillis];
+  const starts = times.map(({ start }) => start).sort((a, b) => a - b);
+  return [...starts.map((start, at) => start + at * longestCall(actual)), actual.endMillis];
+}
 
 /**
  * The orders that respect real time, that of the answers first. A call without a result may be left out. `isDead` rules out all
@@ -112,14 +126,31 @@ export class Serial {
         'not repeatable',
         "The same calls, one at a time, give different results or data, so 'serial' cannot check them. Use atEnd.",
       );
-    const [order = []] = await this.#closest(actual, tried);
+    const nearest = await this.#closest(actual, tried);
+    for (const order of nearest)
+      if (await this.#dependsOnTime(actual, order))
+        return unknown(
+          'limit',
+          `The results depend on time, and 'serial' cannot tell when ${
+            actual.hasDelayed
+              ? 'a delayed call took effect. Set earlyTimersMax: 0.'
+              : 'a slow call took effect. Use atEnd.'
+          }`,
+        );
+    const [order = []] = nearest;
     const serial = await this.#observe(actual, order, undefined);
-    if (actual.hasDelayed && !this.#agree(serial, await this.#observe(actual, order, 'end')))
-      return unknown(
-        'limit',
-        "The results depend on time, and 'serial' cannot tell when a delayed call took effect. Set earlyTimersMax: 0.",
-      );
     return violation('not serial', this.#explain(actual, order, serial));
+  }
+
+  /** A call may take effect at any time while it is open. Returns whether the outcome changes if the calls are further apart, or closer. */
+  async #dependsOnTime(actual: Recording, order: Order): Promise<boolean> {
+    if (!actual.hasDelayed && longestCall(actual) === 0) return false;
+    const atOnce = await this.#observe(actual, order, undefined);
+    const usual = actual.hasDelayed ? atOnce : await this.#observe(actual, order, 'start');
+    for (const timing of ['end', 'apart'] as const)
+      if (!this.#agree(usual, await this.#observe(actual, order, timing))) return true;
+    const stopped = { seed: 0, stopsClocks: true };
+    return !this.#agree(atOnce, await this.#observe(actual, order, undefined, stopped));
   }
 
   /** Returns the orders that were tried, unless one of them fits. */
@@ -180,12 +211,13 @@ export class Serial {
     timing: Timing,
     variant: Omit<Program, 'clients'> = { seed: 0 },
   ): Promise<Observed> {
-    const pause = (until: number): Omit<Call, 'id'>[] =>
+    const times = timesOf(actual, order, timing);
+    const pause = (until = 0): Omit<Call, 'id'>[] =>
       until > 0 ? [{ type: '', args: {}, until }] : [];
     const calls = [
       ...pause(variant.seed && actual.startMillis + (variant.seed % (repeats + 1)) * shiftMillis),
-      ...order.flatMap(({ input }) => [
-        ...pause(timing ? actual.times.get(input)![timing] : 0),
+      ...order.flatMap(({ input }, position) => [
+        ...pause(times[position]),
         {
           type: input.type,
           args: Object.fromEntries(
@@ -193,7 +225,7 @@ export class Serial {
           ),
         },
       ]),
-      ...pause(timing ? actual.endMillis : 0),
+      ...pause(times.at(-1)),
     ].map((call, at): Call => ({ ...call, id: at + 1 }));
     const key = contentKey([
       variant,

@@ -263,6 +263,44 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
     expect(await count({ reset }, open(true), more)).toBe('[ok]');
   });
 
+  const serial = (add: (redis: Redis, nth: number) => Promise<unknown>, more = {}) => {
+    const open = () => {
+      const redis = new Redis(url, { disableClientInfo: true });
+      let calls = 0;
+      return () => add(redis, calls++);
+    };
+    return count({ reset }, open, { object: 'serial', ...more });
+  };
+
+  test("'serial' does not blame an atomic command for an expiry during its call", async () => {
+    const limit = (redis: Redis) => redis.multi().incr('n').expire('n', 1, 'NX').exec();
+    const coolDown = (redis: Redis) => redis.set('k', 1, 'PX', 50, 'NX').finally(() => sleep(60));
+    for (const add of [limit, coolDown])
+      expect.soft(await serial(add)).toMatch(/^\[ok]|^\[unknown].*depend on time/s);
+  });
+
+  test("'serial' finds an update that is lost when a lease expires", async () => {
+    const add = async (redis: Redis) => {
+      while (!(await redis.set('lock', 1, 'PX', 50, 'NX'))) await sleep(60);
+      const n = Number(await redis.get('n'));
+      await sleep(100);
+      await redis
+        .multi()
+        .set('n', n + 1)
+        .del('lock')
+        .exec();
+    };
+    expect(await serial(add)).toMatch(/^\[violation].*lock expires/s);
+  });
+
+  test("'serial' finds a key that has lost its expiry", async () => {
+    const add = async (redis: Redis, nth: number) => {
+      if (nth > 0) await redis.set('k', 1, 'EX', 3600);
+      else if (!(await redis.exists('k'))) await redis.set('k', 1);
+    };
+    expect(await serial(add, { earlyTimersMax: 0 })).toMatch(/^\[violation].*"expires"/s);
+  });
+
   test('a command that reads the real clock gives unknown', async () => {
     expect(await withRedis((redis) => redis.wait(1, 1))).toMatch(
       /^\[unknown] redis, WAIT 1 1.*not simulated/,

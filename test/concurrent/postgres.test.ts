@@ -51,6 +51,33 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     );
   });
 
+  test.each([
+    ['do $$ begin insert into c values (1); commit; end $$', true],
+    ['call p()', true],
+    [`begin; ${append}; commit; table c`, true],
+    [`begin; ${append}; commit`, false],
+  ])('an ok says whether a commit was not a step: %s', async (sql, isNamed) => {
+    await real.query('create procedure p() language plpgsql as $$ begin commit; end $$');
+    const add = async () => void (await (await connect()).query(sql));
+    const create = (env: Env) => env.database(url, { reset }).then(() => ({ add }));
+    const { verdict, remarks } = await check({ create, calls: { add: {} }, runs: 3 });
+    expect([verdict, /is not a step/.test(String(remarks))]).toEqual(['ok', isNamed]);
+  });
+
+  test.each([
+    [59_000, /^\[ok]/],
+    [61_000, /^\[unknown].*idle_in_transaction_session_timeout of 1min/s],
+  ])('a transaction passes only within its idle timeout: %i ms', async (millis, verdict) => {
+    const add = async () => {
+      const client = await connect();
+      await client.query('begin; set local idle_in_transaction_session_timeout = 60000');
+      await sleep(millis);
+      await client.query('set transaction isolation level serializable; commit');
+      return (await client.query(increment)).rows[0].n;
+    };
+    expect(await count({ reset }, () => add, { runs: 3, earlyTimersMax: 0 })).toMatch(verdict);
+  });
+
   test('an atomic statement passes with many clients', async () => {
     expect(await count({ reset }, adding(increment), { clients: 4 })).toBe('[ok]');
   });

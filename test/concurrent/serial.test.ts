@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { type Env, kv, type Options } from '../../concurrent/concurrent.ts';
 import { MemoryStore } from '../../examples/concurrent/cache.ts';
-import { asStore, check, summary } from './support.ts';
+import { asStore, check, sleep, summary } from './support.ts';
 
 const serial = (
   open: (env: Env) => () => unknown,
@@ -71,6 +71,18 @@ test('a result that depends on time is compared at its time', async () => {
     [{ type: 'sleep', ms: 90_000 }, { type: 'isOver' }],
   ] as const;
   expect(summary(await check({ create, scenario, object: 'serial' }))).toBe('[ok]');
+});
+
+test('a cooldown that is shorter than its call is no violation', async () => {
+  const open = () => {
+    let until = 0;
+    return () => {
+      const isFree = Date.now() >= until;
+      if (isFree) until = Date.now() + 50;
+      return sleep(60).then(() => isFree);
+    };
+  };
+  expect(await serial(open, { earlyTimersMax: 0 })).toMatch(/^\[unknown].*a slow call/s);
 });
 
 test('a result by chance is unknown, and nothing to compare is vacuous', async () => {

@@ -85,6 +85,13 @@ export class Bridge {
         named: named.add(database),
         hasFirstSteps,
         dividesCommits,
+        remark(text) {
+          if (!recording.remarks.includes(text)) recording.remarks.push(text);
+        },
+        doubt(text) {
+          const advice = recording.hasDelayed ? ' Set earlyTimersMax: 0.' : '';
+          recording.doubt ??= unknown('not simulated', text + advice);
+        },
       });
       this.#network.listen<Accept>(this.#process, address.port, (one) => this.#accept(one));
     };

@@ -29,6 +29,17 @@ function mayWrite(tokens: readonly Token[]): boolean {
   );
 }
 
+/** Whether a request may write and commit before its end, which no other statement can come between. */
+export function mayCommitWithin(sql: string): boolean {
+  if (!/\b(call|commit|end)\b/i.test(sql)) return false;
+  return statementsOf(sql).some((tokens, at, all) => {
+    const { word } = tokens[0]!;
+    if (word === 'do') return tokens.some((token) => /\bcommit\b/.test(token.word));
+    const isInner = /^(commit|end)$/.test(word) && at < all.length - 1;
+    return word === 'call' || (isInner && all.slice(0, at).some(mayWrite));
+  });
+}
+
 const without = (types: string, messages: readonly Buffer[]): readonly Buffer[] =>
   messages.filter((message) => !types.includes(typeOf(message)));
 

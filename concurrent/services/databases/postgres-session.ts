@@ -4,7 +4,7 @@
  */
 import type { Address } from '../network.ts';
 import type { PostgresClock } from './postgres-clock.ts';
-import { type Halves, halvesOf } from './postgres-commit.ts';
+import { type Halves, halvesOf, mayCommitWithin } from './postgres-commit.ts';
 import {
   encode,
   extendedQuery,
@@ -37,6 +37,14 @@ const cancelRequest = 80_877_102;
 const finalAuthentication = [0, 12];
 /** The name of Lockstep's own statement and portal. The unnamed ones belong to the client. */
 const own = 'lockstep';
+const idleTimeout = 'idle_in_transaction_session_timeout';
+const unitMillis: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1000,
+  min: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+};
 
 /** A request that ends a transaction and begins the next. */
 const beginsAnew = /^\s*(commit|end|abort|rollback)\s*(and chain|;\s*\w)/i;
@@ -63,6 +71,9 @@ export class PostgresSession extends Session {
   /** From the last ReadyForQuery: idle, in a transaction, or in a failed one. */
   #status = 'I';
   #transactionMicros = 0;
+  /** The virtual time of the last request, and how long after its predecessor it came. */
+  #requestMillis = 0;
+  #idleMillis = 0;
   /** The answers up to the next ReadyForQuery are those to Lockstep's own statement. */
   #isSettingTime = false;
   /** The ReadyForQuery messages that the server owes. */
@@ -121,6 +132,7 @@ export class PostgresSession extends Session {
       if (type === 'E' && message.includes('VFATAL\0'))
         [this.#divided, this.#isSettingTime, this.isUncommitted] = [undefined, false, false];
       if (this.#isSettingTime && type !== 'A') {
+        if (type === 'D') this.#checkIdleTime(valuesOf(message)[0]!);
         this.#isSettingTime = type !== 'Z';
         continue;
       }
@@ -152,6 +164,15 @@ export class PostgresSession extends Session {
     return this.#scram !== undefined && code >= saslRequest;
   }
 
+  /** `setting` is the session's timeout as SHOW gives it: 0, or a number with a unit. */
+  #checkIdleTime(setting: string): void {
+    const [, amount, unit] = /^(\d+)([a-z]+)$/.exec(setting) ?? [];
+    if (unit !== undefined && this.#idleMillis >= Number(amount) * unitMillis[unit]!)
+      this.#run.doubt(
+        `A transaction was idle for ${this.#idleMillis} ms. In real time, its ${idleTimeout} of ${setting} would have ended it.`,
+      );
+  }
+
   #answered(): void {
     const [first, second] = this.#divided?.answers ?? [];
     if (second !== undefined) {
@@ -176,6 +197,10 @@ export class PostgresSession extends Session {
     const whole = given.map((message) => withSql(message, (sql) => clock.rewrite(sql)));
     // A client may prepare a statement and flush, before it executes it.
     const mayDivide = this.#status === 'I' && this.#run.dividesCommits();
+    if (mayDivide && statements.some(({ sql }) => mayCommitWithin(sql)))
+      this.#run.remark(
+        'A commit inside a procedure, a DO block or a list of statements is not a step, so races before it were not searched.',
+      );
     const halves = mayDivide
       ? halvesOf(
           whole,
@@ -195,17 +220,25 @@ export class PostgresSession extends Session {
     if (this.#isFlushed) this.complete();
   }
 
-  /** The messages that set the session's time. SET takes no snapshot, so the client may still choose an isolation level. */
+  /** The messages that set the session's time, and ask for its idle timeout. SET and SHOW take no snapshot, so the client may still choose an isolation level. */
   async #timeFor(statements: readonly Statement[]): Promise<readonly Buffer[]> {
     const { clock } = this.#settings;
     const now = await clock.advance();
+    this.#idleMillis = this.#run.clock.now() - this.#requestMillis;
+    this.#requestMillis += this.#idleMillis;
     if (!this.#isReady) return [];
     if (this.#status === 'I' || beginsAnew.test(statements[0]?.sql ?? ''))
       this.#transactionMicros = now;
-    const sql = clock.setting(this.#transactionMicros, now);
-    if (sql === undefined || this.#status === 'E') return [];
+    const mayTimeOut = this.#status === 'T' && this.#idleMillis > 0 && this.#settings.realTimeout;
+    const messages = [
+      clock.setting(this.#transactionMicros, now),
+      mayTimeOut && `show ${idleTimeout}`,
+    ].flatMap((sql) =>
+      sql ? [...extendedQuery(sql, own), encode('C', `P${own}\0`), encode('C', `S${own}\0`)] : [],
+    );
+    if (messages.length === 0 || this.#status === 'E') return [];
     this.#isSettingTime = true;
-    return [...extendedQuery(sql, own), encode('C', `P${own}\0`), encode('C', `S${own}\0`), sync];
+    return [...messages, sync];
   }
 
   /** The server looks for a deadlock after a second. Only a superuser may shorten that. */

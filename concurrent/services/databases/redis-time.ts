@@ -7,7 +7,7 @@ import { stamping, streamCommands } from './redis-streams.ts';
 import type { Word } from './resp.ts';
 import type { RunContext } from './server.ts';
 
-const offsetMillis = 1e13;
+export const offsetMillis = 1e13;
 
 /** Shadows `redis` in a script. The last argument is the virtual time. It is one line, so errors keep their line numbers. */
 const prelude = (named: Iterable<string>, words: readonly Word[]): string =>

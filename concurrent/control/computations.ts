@@ -5,14 +5,8 @@
 import { AsyncResource } from 'node:async_hooks';
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
-import {
-  type AnyFunction,
-  around,
-  derivations,
-  loadedModules,
-  methodsOf,
-  realProcess,
-} from './globals.ts';
+import { type AnyFunction, around, derivations, loadedModules, methodsOf } from './globals.ts';
+import { realProcess } from './real-process.ts';
 
 interface Context {
   isUnderTest(): boolean;

@@ -6,7 +6,8 @@ import { AsyncResource, createHook } from 'node:async_hooks';
 import { Socket as DatagramSocket } from 'node:dgram';
 import { Socket } from 'node:net';
 import { MessagePort } from 'node:worker_threads';
-import { around, realProcess } from './globals.ts';
+import { around } from './globals.ts';
+import { realProcess } from './real-process.ts';
 import { sourceLine, stackFrames } from './source-line.ts';
 
 export interface Escape {

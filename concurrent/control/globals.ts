@@ -9,14 +9,7 @@ import fs from 'node:fs';
 import timers from 'node:timers';
 import timerPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { runInThisContext } from 'node:vm';
-
-/** Jest gives each test file a copy of `process`, which receives no events and loads modules through Jest. */
-export const realProcess: NodeJS.Process = runInThisContext('process');
-
-/** Node's own, whatever the test runner mocks. */
-export const nodeModule = realProcess.getBuiltinModule('node:module');
-export const nodeRequire: NodeJS.Require = nodeModule.createRequire(import.meta.url);
+import { nodeModule, nodeRequire, realProcess } from './real-process.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: it stands for functions of many signatures.
 export type AnyFunction = (...args: any[]) => unknown;

@@ -5,7 +5,7 @@
  */
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker } from 'node:worker_threads';
-import { realProcess } from './globals.ts';
+import { realProcess } from './real-process.ts';
 import { sourceLine } from './source-line.ts';
 
 /** Inside a host, `process.pid` is a simulated one. */

@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { around, realProcess } from '../control/globals.ts';
+import { around } from '../control/globals.ts';
+import { realProcess } from '../control/real-process.ts';
 import type { HostOptions } from '../options.ts';
 import { systemError } from './system-error.ts';
 import type { World } from './world.ts';

@@ -8,7 +8,7 @@ import type { Socket } from 'node:net';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { realProcess } from '../../control/globals.ts';
+import { realProcess } from '../../control/real-process.ts';
 import { show } from '../../data.ts';
 import { showAddress } from '../network.ts';
 import type { Server } from './server.ts';

@@ -1,6 +1,6 @@
 /** A real PostgreSQL server. A connection of Lockstep's own resets the data, and asks which statements wait for locks. */
 import type { Client } from 'pg';
-import { nodeRequire } from '../../control/globals.ts';
+import { nodeRequire } from '../../control/real-process.ts';
 import { PostgresClock } from './postgres-clock.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
 import { countRows, markSequences, readTables } from './postgres-tables.ts';

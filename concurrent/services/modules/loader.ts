@@ -2,7 +2,7 @@
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
-import { nodeModule, nodeRequire } from '../../control/globals.ts';
+import { nodeModule, nodeRequire } from '../../control/real-process.ts';
 import type { World } from '../world.ts';
 import type { Realm } from './realm.ts';
 import { type Dependency, hooksName } from './rewrite.ts';

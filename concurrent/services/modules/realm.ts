@@ -3,7 +3,8 @@
  * gets its own global variables. A function of Node that a service replaces is named, and restored after the run.
  */
 import { runInThisContext } from 'node:vm';
-import { type AnyFunction, nodeRequire } from '../../control/globals.ts';
+import type { AnyFunction } from '../../control/globals.ts';
+import { nodeRequire } from '../../control/real-process.ts';
 import type { World } from '../world.ts';
 
 /** Where the modules look up plain names. Under Jest the test has another one. */

@@ -4,7 +4,7 @@
  * declares its exports and then pauses, so that its functions exist before a cyclic import calls them.
  */
 import type { AnyNode, ExportDefaultDeclaration, Identifier, Literal, Program } from 'acorn';
-import { nodeRequire } from '../../control/globals.ts';
+import { nodeRequire } from '../../control/real-process.ts';
 
 /** The variable through which the rewritten code reaches its loader. */
 export const hooksName = '__lockstep';

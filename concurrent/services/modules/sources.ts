@@ -3,7 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
-import { type AnyFunction, nodeModule, nodeRequire, realProcess } from '../../control/globals.ts';
+import type { AnyFunction } from '../../control/globals.ts';
+import { nodeModule, nodeRequire, realProcess } from '../../control/real-process.ts';
 import { hostSuffix, movedLines } from '../../control/source-line.ts';
 import { countTurn } from '../../control/watchdog.ts';
 import {

@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import type { ts } from 'ts-morph';
-import { nodeModule, nodeRequire } from '../../control/globals.ts';
+import { nodeModule, nodeRequire } from '../../control/real-process.ts';
 
 export interface JavaScript {
   readonly text: string;

@@ -9,7 +9,7 @@ import { build } from 'esbuild';
 /** `loadTla` is the body of the function that loads the TLA+ engine, which is never bundled. */
 function bundle(root, loadTla, options) {
   const contents = `
-    import { realProcess } from '../control/globals.ts';
+    import { realProcess } from '../control/real-process.ts';
     export async function loadTla() { ${loadTla} }`;
   const setup = ({ onLoad }) => onLoad({ filter: /load-tla\.ts$/ }, () => ({ contents }));
   return build({

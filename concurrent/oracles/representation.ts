@@ -10,7 +10,7 @@ import {
 } from '../../harness/tla/values/value.ts';
 import type { Place } from '../../harness/validation/trace/state-path.ts';
 
-/** Describes the difference, if `observed` is none of the `allowed` states but resembles one. */
+/** Describes the difference, if `observed` resembles an `allowed` state without being one. */
 export function wrongRepresentation(
   allowed: readonly State[],
   observed: State,

@@ -3,7 +3,7 @@ import type { Passage } from './data.ts';
 import { fileOfModule, type Texts } from './edits.ts';
 import { proseAbove } from './passages.ts';
 
-/** A name of TLA+, also one of an instance: `Send`, `LWW!Join`. A field of a record is none. */
+/** A name of TLA+, also one of an instance: `Send`, `LWW!Join`. Record fields do not match. */
 export const namePattern = /(?<![.\w\\!])[A-Za-z]\w*(?:![A-Za-z]\w*)?\b(?! *\|->)/;
 
 /** The top-level definition that `name` means in this file: its own, or one of a module that it extends. */

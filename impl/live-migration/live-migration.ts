@@ -2,7 +2,7 @@
 
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type InstanceProgram, instanceProgram } from './instance.ts';
@@ -36,7 +36,7 @@ export function liveMigration(options: LiveMigrationOptions): Protocol<Migration
   if (new Set(nodes).size < nodes.length) throw new RangeError('two nodes have one name');
   checkPositive({ batch, giveUpAfter });
   const { lagMax = 4 * batch, compare = true } = options;
-  if (!(lagMax >= 0)) throw new RangeError('lagMax must be at least 0');
+  checkNonNegative({ lagMax });
   const setting: Setting = {
     x,
     y,

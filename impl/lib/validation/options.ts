@@ -7,3 +7,9 @@ export function checkPositive(options: Readonly<Record<string, number>>): void {
       throw new RangeError(`${name} must be a whole number, and at least 1`);
   }
 }
+
+/** Throws RangeError, naming the option, unless each is 0 or more. */
+export function checkNonNegative(options: Readonly<Record<string, number>>): void {
+  for (const [name, value] of Object.entries(options))
+    if (!(value >= 0)) throw new RangeError(`${name} must be at least 0`);
+}

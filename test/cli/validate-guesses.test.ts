@@ -66,6 +66,18 @@ describe('the order of a writer', () => {
     expect((await check({ log }, ...named, '--node-field', 'id')).verdict).toBe('ok');
   });
 
+  test('holds in the log of another process, unless the file looks like a merge', async () => {
+    expect(await check({ 'arbiter.log': granted })).toMatchObject({
+      verdict: 'violation',
+      remarks: expect.arrayContaining([expect.stringContaining('but ok if each node')]),
+    });
+    expect(await check({ 'all-nodes.log': granted })).toMatchObject(unknown('fileOrder'));
+    const sorted = [1, 2, 3].flatMap((second) =>
+      ['quit', 'won'].map((event) => at(second, `${event} node=${second === 2 ? 'b' : 'a'}`)),
+    );
+    expect(await check({ 'arbiter.log': sorted })).toMatchObject(unknown('sorted by its text'));
+  });
+
   test('is in doubt at tied times if any argument may name the writer', async () => {
     const log = (second: number) => [at(1, 'up id=a'), at(2, 'up id=b'), at(second, 'down id=a')];
     const named = events('up=Elect(id, _)', 'down=Resign(id)');

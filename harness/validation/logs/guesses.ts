@@ -126,6 +126,26 @@ function isNamedAfterNode(file: LogFile, names: NodeNames): boolean {
   return [...(names.get(file)?.values() ?? [])].every(({ isCertain }) => isCertain);
 }
 
+/** Names that a merge may have, since they name no process. */
+const collectiveName =
+  /^(logs?|out(put)?|std(in|out|err)|trace|events|run|test|-)?[\d_-]*(\.|$)|(^|[^a-z])(all|both|merged?|combined|joined|sorted|cluster|nodes|servers)([^a-z]|$)/i;
+/** This many lines with the time of the line before are often in alphabetical order by chance. */
+const chanceTiesMax = 2;
+
+function tiesOf({ length, forwardSteps }: LogFile): number {
+  return length - 1 - forwardSteps;
+}
+
+/** A file that names several nodes has one writer, unless its name or its order is that of a merge. */
+function hasOneWriter(file: LogFile, names: NodeNames): boolean {
+  const { name, isMixed, isGrouped, isSorted } = file;
+  const isMerge =
+    collectiveName.test(name.replace(/.*[\\/]/, '')) ||
+    isGrouped ||
+    (isSorted && tiesOf(file) > chanceTiesMax);
+  return isNamedAfterNode(file, names) || (isMixed && !isMerge);
+}
+
 /** The node of a line may be its writer, or only its subject. */
 function* aboutWriters(
   { mapping, names }: Evidence,
@@ -141,7 +161,7 @@ function* aboutWriters(
       reading: `each node wrote its own lines of ${namesOf(whole)}`,
       hint: writerHint,
       against: 'violation',
-      isRemark: !mapping.skew && whole.every((file) => isNamedAfterNode(file, names)),
+      isRemark: !mapping.skew && whole.every((file) => hasOneWriter(file, names)),
       change: swapped(whole, 'node'),
     };
   const split = mixed.filter(
@@ -182,12 +202,12 @@ function* aboutSorting({ files, names }: Evidence, { writerOf }: Interpretation)
               : event,
         },
       };
-    const hasTies = file.forwardSteps < file.length - 1;
-    if (isSorted && hasTies && (nodes.size > 1 || hosts.size > 1 || candidates.length > 0))
+    if (isSorted && tiesOf(file) > 0 && (nodes.size > 1 || hosts.size > 1 || candidates.length > 0))
       yield {
         reading: `${name} was sorted by its text, which reorders lines with one time`,
         hint: 'pass the original files, or confirm the order with "fileOrder": true in the mapping',
         against: 'violation',
+        isRemark: hosts.size === 1 && writerOf(file) === 'host' && hasOneWriter(file, names),
         change: { writerOf: (each) => (each === file ? 'tie' : writerOf(each)) },
       };
   }

@@ -46,8 +46,8 @@ function conflict(first: Sighting, second: Sighting): string | undefined {
   if (first.name !== second.name || (first.return as number) > second.invoke) return undefined;
   if (second.generation >= first.generation) return undefined;
   if (second.addresses.length === 0) return 'RecordNonEmpty';
-  const isExcused = second.type === 'connect' && first.process !== second.process;
-  return isExcused ? undefined : 'NeverApplyOlder';
+  const isExempt = second.type === 'connect' && first.process !== second.process;
+  return isExempt ? undefined : 'NeverApplyOlder';
 }
 
 /** A name never goes back to an older plan, or to none. A connection from the cache may lag behind other clients. */

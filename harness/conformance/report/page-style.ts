@@ -24,7 +24,7 @@ tr.bad td:first-child { box-shadow: inset 3px 0 var(--faults); padding-left: .6r
 .bars td.number { width: 1%; } .bar { display: block; height: .8rem; margin-top: .3rem; border-radius: 3px; background: var(--tone-1); min-width: 1px; }
 tr.never th, tr.never td { color: var(--vacuous); } .short { color: var(--vacuous); margin: .25rem 0; }
 .failure { border: 1px solid var(--faults); border-radius: 10px; padding: .9rem 1.1rem; margin: 1rem 0; }
-.failure h3 { margin-top: 0; color: var(--faults); } .guilty { background: var(--faults-fill); padding: .5rem .8rem; border-radius: 6px; }
+.failure h3 { margin-top: 0; color: var(--faults); } .blame { background: var(--faults-fill); padding: .5rem .8rem; border-radius: 6px; }
 .again code { background: var(--faults-fill); padding: .15rem .5rem; border-radius: 5px; }
 pre, .text { overflow-x: auto; padding: .9rem; border: 1px solid var(--line); border-radius: 8px; line-height: 1.45; background: var(--paper); }
 iframe { width: 100%; height: 32rem; border: 1px solid var(--line); border-radius: 8px; margin-top: .75rem; }

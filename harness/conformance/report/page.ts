@@ -100,7 +100,7 @@ function failurePart(failure: Failure | SoakFailure, id: string, next?: Markup):
       : [...causeOf(failure), ...(scene === undefined ? outline.run : [])].join('\n');
   return markup`${head}${text === '' ? '' : foldedText(text)}
 ${scene === undefined ? '' : markup`<div class="scroll tall">${spaceTime(scene, id)}</div>`}
-${blame === undefined ? '' : markup`<p class="guilty">Likely at fault: <strong>${blame.party}</strong>. ${sentence(blame.reason)}</p>`}
+${blame === undefined ? '' : markup`<p class="blame">Likely at fault: <strong>${blame.party}</strong>. ${sentence(blame.reason)}</p>`}
 ${details(whole ?? report, page === undefined ? undefined : markup`<iframe title="client history" srcdoc="${page}"></iframe>`)}`;
 }
 

@@ -260,7 +260,7 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   /** Lasting faults during which the service may stop. It must resume afterwards. */
   readonly recoversFrom?: LastingFaults<Setting, Memory>;
   /** If given, even empty, further runs put the protocol through the stress conditions. */
-  readonly stress?: Stress<Setting>;
+  readonly stress?: Stress<Setting, SoakView<Setting, Memory>>;
 
   /** The limits on what the soak measures. */
   readonly bounds: SoakBounds<Setting>;

@@ -44,6 +44,8 @@ export interface StepFaults {
     effects: readonly Effect[],
   ) => { readonly crashAfter: number; readonly kept?: Kept } | undefined;
   readonly failsSync?: (machine: Machine) => boolean;
+  /** Asked when a timer is due: by how many ticks it fires late. */
+  readonly delaysTimer?: (machine: Machine) => number;
 }
 
 /** A node that halts is restarted after this time, as by a supervisor. */
@@ -339,14 +341,18 @@ export class Driver {
     this.timerTicksMax = Math.max(this.timerTicksMax, ticks);
     const entry = { ticks, due: this.agenda.now + ticks };
     machine.timers.set(timer, entry);
-    this.#later(machine, ticks, () => {
+    if (ticks > 0) machine.timerTicksMin = Math.min(machine.timerTicksMin, ticks);
+    const fire = (mayBeLate: boolean): void => {
       if (machine.timers.get(timer) !== entry) return;
+      const late = mayBeLate && this.faults.delaysTimer?.(machine);
+      if (late) return void this.#later(machine, late, () => fire(false));
       machine.timers.delete(timer);
       const answer = machine.ask((program) =>
         program.timeout?.(machine.state, timer, this.#timeOf(machine)),
       );
       this.#perform(machine, { type: 'timer', node: machine.name, timer }, answer);
-    });
+    };
+    this.#later(machine, ticks, () => fire(ticks > 0));
   }
 
   #endSync(machine: Machine, tag: string): void {

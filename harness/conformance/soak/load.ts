@@ -16,8 +16,10 @@ interface Surroundings {
 
 export class Load {
   isActive = true;
-  /** A client that makes the same random choices for every call, and does not pause. */
-  hot: { readonly client: NodeId; readonly seed: number } | undefined;
+  /** The clients that do not pause. */
+  hurried: readonly NodeId[] = [];
+  /** The clients that make the same random choices for every call, each with the seed of those. */
+  readonly seeds = new Map<NodeId, number>();
   /** The final reads that each client has yet to complete. */
   readonly unread = new Map<NodeId, unknown[]>();
   readonly #calls = new Map<NodeId, number>();
@@ -88,7 +90,7 @@ export class Load {
   }
 
   #think(client: NodeId): number {
-    if (client === this.hot?.client) return 0;
+    if (this.hurried.includes(client)) return 0;
     const { thinkTicks = [0, 2] as const } = this.#plan.model.soak;
     return this.#random.ticks(
       typeof thinkTicks === 'function' ? thinkTicks(this.#viewOf(client)) : thinkTicks,
@@ -137,8 +139,9 @@ export class Load {
     const sequence = driver.history.length;
     const calls = this.#calls.get(client) ?? 0;
     const own = Object.assign(view(), { client, sequence, calls, last: driver.lastCall(client) });
-    if (client !== this.hot?.client) return own;
-    const random = { value: createRandom(this.hot.seed), enumerable: true };
+    const seed = this.seeds.get(client);
+    if (seed === undefined) return own;
+    const random = { value: createRandom(seed), enumerable: true };
     return Object.create(null, { ...Object.getOwnPropertyDescriptors(own), random });
   }
 }

@@ -29,6 +29,8 @@ export class Machine {
   persisted = 0;
   disk: Disk = emptyDisk;
   readonly timers = new Map<string, { readonly ticks: number; readonly due: number }>();
+  /** The shortest timer that was set, other than for 0 ticks. */
+  timerTicksMin = Number.POSITIVE_INFINITY;
   crashes = 0;
   steps = 0;
   /** The tick of the last start, from which the monotonic clock counts. */

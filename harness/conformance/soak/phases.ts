@@ -2,6 +2,7 @@
  * The course of one run: start-up, calm, transient faults, a lasting fault, calm, rest and final reads, with a recovery
  * after each fault phase. A fault phase that the plan lacks is calm instead, so every run ages about equally.
  */
+
 import type { NodeId } from '../../../impl/protocol.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { SoakPhase } from '../model/soak-scope.ts';
@@ -25,6 +26,7 @@ import type { Phase } from './meter.ts';
 import { limitOf, type Plan, type PlannedFault, resolved } from './plan.ts';
 import { type RunOptions, RunStopped, Session } from './session.ts';
 import { applyStress, restartWithOtherOptions, restoreOptions } from './stress/conditions.ts';
+import { requireRest } from './stress/episode.ts';
 import { whyLeftOut } from './stress/stress-plan.ts';
 import { lateTicksMax, TransientFaultInjector } from './transient-faults.ts';
 
@@ -80,6 +82,7 @@ function underLoad(run: Run): void {
   session.checkAt('end of load');
 }
 
+const disturbsInputs: readonly StressRun[] = ['repeated input', 'late input'];
 const endsWithRestart: readonly StressRun[] = ['long delay', 'far behind'];
 
 /** The final reads follow a restart with other options, so they show whether the stored data has kept its meaning. */
@@ -87,9 +90,9 @@ function underStress(run: Run, condition: StressRun): void {
   const { session } = run;
   const { plan } = session;
   session.start();
-  applyStress(session, condition);
-  count(run, condition);
+  if (applyStress(session, condition)) count(run, condition);
   const recoveryTicks = settle(session);
+  if (disturbsInputs.includes(condition)) requireRest(session);
   const mayRestart =
     endsWithRestart.includes(condition) && !whyLeftOut(plan.model, 'other options');
   const hasRestarted = mayRestart && restartWithOtherOptions(session);

@@ -16,6 +16,8 @@ import { type BoundName, limitOf, type Plan, resolved } from './plan.ts';
 import { bytesOf } from './sizes.ts';
 import { StepChecks } from './step-checks.ts';
 
+export type InputEvent = Extract<Event, { type: 'input' }>;
+
 export interface Violation {
   readonly name: string;
   readonly summary: string;
@@ -56,6 +58,12 @@ export class Session {
   readonly checked = new Set<string>();
   faulty: readonly NodeId[] = [];
   isExhausted = false;
+  /** The inputs of the operator that a node has accepted, each with the number of events up to it. */
+  readonly inputs: { readonly event: InputEvent; readonly position: number }[] = [];
+  /** The number of events up to the last restart of each node. */
+  readonly restarts = new Map<NodeId, number>();
+  /** The events of the further clusters that this run has tried. */
+  trialEvents = 0;
   #isChecking = true;
   #recent: TimedStep[] = [];
   /** Since when each check with `withinTicks` has been false. */
@@ -182,7 +190,9 @@ export class Session {
   #tick(): void {
     const { operator, operatorTicks = 5 } = this.plan.model.soak;
     this.driver.agenda.after(operatorTicks, () => this.#tick());
-    for (const event of operator?.(this.view()) ?? []) this.driver.apply(event);
+    for (const event of operator?.(this.view()) ?? [])
+      if (this.driver.apply(event) && event.type === 'input')
+        this.inputs.push({ event, position: this.driver.events });
     if (!this.#isChecking) return;
     this.checkAt('always');
     if (this.plan.stress === undefined) this.#checkDeadlines();
@@ -211,6 +221,7 @@ export class Session {
   #onStep(step: TimedStep): void {
     if (this.#recent.push(step) > 2 * recentStepsMax)
       this.#recent = this.#recent.slice(recentStepsMax);
+    if (step.event.type === 'restart') this.restarts.set(step.node, this.driver.events);
     if (this.plan.model.soak.isProgress?.(step) === true) this.meter.progressed(step.node);
     if (this.#isChecking) this.stepChecks.step(step);
   }

@@ -1,6 +1,6 @@
 /** Adds up the runs of a soak: the figures, the status of each bound, and what is too little evidence. */
 
-import { stressConditions } from '../model/stress-scope.ts';
+import { type StressRun, stressConditions } from '../model/stress-scope.ts';
 import { zeroText } from '../result/accounts.ts';
 import type { SoakBoundResult, SoakResult } from '../result/soak-result.ts';
 import { Ledger } from '../run/ledger.ts';
@@ -45,6 +45,8 @@ export class Summary {
   readonly #waivers = new Map<BoundName, string>();
   readonly #checked = new Set<string>();
   readonly #unapplied = new Set<string>();
+  /** The stress conditions that had a run without a violation. */
+  readonly #stressed = new Set<StressRun>();
   readonly #skipped = new Set<string>();
   /** For each property of histories, the reasons of the runs in which it could not be decided. */
   readonly #undecided = new Map<string, string[]>();
@@ -62,7 +64,7 @@ export class Summary {
     const successes = meter.phases.reduce((sum, phase) => sum + phase.successes, 0);
     const counts = this.#counts;
     counts.runs += 1;
-    counts.events += driver.events;
+    counts.events += driver.events + run.session.trialEvents;
     counts.ticks += Math.round(now);
     counts.operations += driver.history.length;
     counts.successes += successes;
@@ -79,6 +81,8 @@ export class Summary {
     for (const name of checked) this.#checked.add(name);
     for (const [name, hasApplied] of stepChecks.coverage())
       (hasApplied ? this.#checked : this.#unapplied).add(name);
+    if (plan.stress !== undefined && run.session.violations.size === 0 && !isExhausted)
+      this.#stressed.add(plan.stress);
     this.#addHistory(run);
     this.#account(run);
     const { successesMin = 20 } = this.#model.soak;
@@ -143,9 +147,19 @@ export class Summary {
   #withoutStress(): readonly string[] {
     const { stress } = this.#model.soak;
     if (stress === undefined) return [];
+    const idle = [...this.#stressed].filter((name) => !this.#faults.has(name));
     return [
+      ...idle.map((name) => [name, 'its runs had nothing to apply it to']),
       ...stressConditions.map((name) => [name, whyLeftOut(this.#model, name)]),
       ...Object.entries(stress.keptOptions ?? {}).map(([name, why]) => [`another ${name}`, why]),
+      ...Object.entries(stress.uncheckedOptions ?? {}).map(([name, why]) => [
+        `an extreme ${name}`,
+        why,
+      ]),
+      ...Object.entries(stress.exactInputs ?? {}).map(([type, why]) => [
+        `a repeated or late ${type}`,
+        why,
+      ]),
     ].flatMap(([name, why]) => (why === undefined ? [] : [`${name}: ${why}`]));
   }
 

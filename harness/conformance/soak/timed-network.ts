@@ -16,6 +16,8 @@ export interface NetworkFaults {
   /** Asked for messages on duplicating links only. */
   readonly duplicates?: () => boolean;
   readonly extraTicks?: (message: Envelope) => number;
+  /** Replaces the latency that was drawn for a message. */
+  readonly latency?: (message: Envelope, usual: number) => number;
 }
 
 /** What the network needs from the cluster. */
@@ -68,7 +70,8 @@ export class TimedNetwork {
     const packet = { message, link: this.linkOf(message), isDue: false, isCopy };
     const extra = this.faults.extraTicks?.(message) ?? 0;
     if (extra > 0) this.disturbed += 1;
-    const ticks = this.#endpoints.delayTicks(message) + extra;
+    const usual = this.#endpoints.delayTicks(message);
+    const ticks = (this.faults.latency?.(message, usual) ?? usual) + extra;
     if (packet.link.order === 'any') {
       this.#unordered.add(packet);
       this.#agenda.after(ticks, () => this.#arrive(packet));

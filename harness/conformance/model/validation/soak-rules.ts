@@ -109,6 +109,11 @@ export const soak: Rule = section<SoakScope>({
   recoversFrom: listOf(either(lastingKind, lastingFault)),
   stress: section<Stress>({
     build: callback,
+    extended: flag,
+    convergence: callback,
+    keepsRate: flag,
+    exactInputs: textsByName,
+    uncheckedOptions: textsByName,
     adaptsToDelay: flag,
     servesWithout: texts,
     waived: recordOf(text, oneOf(stressConditions)),

@@ -2,34 +2,44 @@
  * The stress conditions. A model's bounds were derived without them, so they have one requirement of their own beside
  * safety: the effect of a condition ends soon after the condition.
  */
+
 import type { NodeId, Protocol } from '../../../../impl/protocol.ts';
 import type { StressRun } from '../../model/stress-scope.ts';
 import { createRandom, type Random, seedOf } from '../../run/random.ts';
-import { frequentMessages, rounded } from '../explain.ts';
-import { isFair, stuck } from '../measures.ts';
+import { frequentMessages } from '../explain.ts';
+import { isFair } from '../measures.ts';
 import type { Phase } from '../meter.ts';
 import { limitOf } from '../plan.ts';
-import { RunStopped, type Session } from '../session.ts';
-import { lateTicksMax, TransientFaultInjector } from '../transient-faults.ts';
+import type { Session } from '../session.ts';
+import { TransientFaultInjector } from '../transient-faults.ts';
+import { episode, isolate, requireService } from './episode.ts';
+import { extremeOptions } from './extreme-options.ts';
+import { lateInput, repeatedInput } from './inputs.ts';
 import { withOtherOptions } from './options.ts';
+import { catchUpUnderLoad, lateTimers, unequalDistances } from './speeds.ts';
 import { builderOf } from './stress-plan.ts';
 
 /** An hour at the runtime's default tick. */
 const clockErrorTicks = 360_000;
 const hotCalls = 4;
 
-/** Puts a session that has started through the condition of its run. */
-export function applyStress(session: Session, condition: StressRun): void {
+/** Puts a session that has started through the condition of its run. Returns false if there was nothing to apply it to. */
+export function applyStress(session: Session, condition: StressRun): boolean {
   const { seed, run, ticks } = session.plan;
   requireService(session, 'after the start');
   const calm = session.meter.begin('calm');
   session.advance(ticks / 2);
-  conditions[condition](session, createRandom(seedOf(seed, run, 'lasting')), calm);
+  const hasApplied = conditions[condition](
+    session,
+    createRandom(seedOf(seed, run, 'lasting')),
+    calm,
+  );
   session.meter.begin('calm');
   session.advance(ticks / 2);
+  return hasApplied !== false;
 }
 
-const conditions: Record<StressRun, (session: Session, random: Random, calm: Phase) => void> = {
+const conditions: Record<StressRun, (session: Session, random: Random, calm: Phase) => unknown> = {
   'long delay'(session) {
     const { driver, plan } = session;
     // Timeouts that back off grow beyond those that were seen so far.
@@ -85,26 +95,26 @@ const conditions: Record<StressRun, (session: Session, random: Random, calm: Pha
       const client = random.pick(plan.protocol.clients);
       const name = `${client} repeats one call without a pause`;
       meter.begin('lasting fault').notes.push(`tick ${Math.floor(session.now)}: ${name}`);
-      load.hot = { client, seed: random.below(2 ** 31) };
+      load.hurried = [client];
+      load.seeds.set(client, random.below(2 ** 31));
       session.advance(plan.ticks / 4);
       meter.begin('lasting fault').served = plan.protocol.clients.filter(
         (other) => other !== client,
       );
       if (isFair(session)) requireService(session, `while ${name}`);
+      load.seeds.clear();
     }
-    load.hot = undefined;
+    load.hurried = [];
     meter.begin('recovery');
     requireService(session, 'after the skewed load');
   },
 
   'far behind'(session, random, calm) {
-    const { driver, plan, meter } = session;
-    const { nodes } = plan.protocol;
+    const { plan, meter } = session;
     const rate = calm.messages / (session.now - calm.from);
     const [node, from] = [random.pick(plan.servers), session.now];
     episode(session, `a long isolation of ${node}`, () => {
-      driver.network.partition([node], nodes);
-      driver.network.partition(nodes, [node]);
+      isolate(session, node);
       session.advance(3 * plan.ticks);
     });
     session.advance(plan.ticks / 2);
@@ -127,40 +137,13 @@ const conditions: Record<StressRun, (session: Session, random: Random, calm: Pha
   },
 
   'default options': (session) => session.advance(session.plan.ticks),
+  'extreme options': extremeOptions,
+  'repeated input': repeatedInput,
+  'late input': lateInput,
+  'unequal distances': unequalDistances,
+  'catch-up under load': catchUpUnderLoad,
+  'late timers': lateTimers,
 };
-
-/** One fault and the recovery from it, which may take longer after a longer fault because timeouts back off. */
-function episode(session: Session, name: string, strike: (phase: Phase) => void): void {
-  const { meter, stepChecks, driver } = session;
-  const phase = meter.begin('lasting fault');
-  phase.notes.push(`tick ${Math.floor(session.now)}: ${name}`);
-  stepChecks.disturbedUntil = Number.POSITIVE_INFINITY;
-  strike(phase);
-  stepChecks.disturbedUntil = session.now + lateTicksMax;
-  driver.network.faults = {};
-  driver.network.heal();
-  meter.begin('recovery');
-  requireService(session, `after ${name}`, 2 * (session.now - phase.from));
-}
-
-/** Waits for successes of calls from the current phase: of each waiting client, if the model bounds starvation. */
-function requireService(session: Session, when: string, extraTicks = 0): void {
-  const { plan, meter } = session;
-  const { recoveredAt, served } = meter.phase;
-  const pending = (): readonly NodeId[] =>
-    served.filter((client) => meter.waiting.has(client) && !recoveredAt.has(client));
-  const isServed = (): boolean =>
-    recoveredAt.size > 0 && (!isFair(session) || pending().length === 0);
-  const ticks = 4 * Math.max(plan.ticks, limitOf(plan, 'recoveryTicks') ?? 0) + extraTicks;
-  session.advanceUntil(isServed, ticks);
-  if (isServed()) return;
-  if (!session.isExhausted)
-    session.violate(plan.stress ?? 'stress', () => ({
-      text: `${pending().join(', ') || 'the cluster'} had no success for ${rounded(ticks)} ticks ${when}`,
-      details: stuck(session, pending()),
-    }));
-  throw new RunStopped();
-}
 
 function limitErrors(session: Session, { errors, ended }: Phase, name: string): void {
   if (errors <= ended * (limitOf(session.plan, 'errorRateWithFault') ?? 1)) return;

@@ -21,6 +21,10 @@ export function isRecord(value: unknown): value is Options {
   return typeof value === 'object' && value !== null && value.constructor === Object;
 }
 
+export function isDuration(name: string): boolean {
+  return /ticks|timeout/i.test(name);
+}
+
 /** Undefined removes the field. */
 function withValue(options: Options, [name = '', ...rest]: readonly string[], value: unknown) {
   const inner: unknown =
@@ -74,7 +78,7 @@ export function withOtherOptions(
   const changes: string[] = [];
   for (const [name, old] of scalarsOf(protocol.options?.changeable)) {
     if (builder.isKept(name)) continue;
-    for (const value of otherValues(old, prefersLess && !/ticks|timeout/i.test(name))) {
+    for (const value of otherValues(old, prefersLess && !isDuration(name))) {
       const next = withValue(options, name.split('.'), value);
       const built = tryBuild(builder, next);
       if (built === undefined || changedOptions(restarted, built).length === 0) continue;

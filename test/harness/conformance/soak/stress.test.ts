@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { soakModel } from '../../../../harness/conformance/checks/soak.ts';
 import { defineSoak } from '../../../../harness/conformance/model/soak-scope.ts';
 import {
+  extendedRuns,
   type Stress,
   type StressCondition,
   stressConditions,
@@ -21,22 +22,68 @@ interface Options {
 
 type Flaw = StressCondition | undefined;
 
+interface Server {
+  readonly format: number;
+  readonly starts: number;
+  readonly pauses: number;
+  readonly isStuck?: boolean;
+  /** The time and the sender of the last request. */
+  readonly at: number;
+  readonly last?: string;
+  readonly times: readonly number[];
+  readonly keys: readonly number[];
+}
+
+/** A command for one incarnation, which takes two ticks. The server cannot serve during two of them. */
+type Pause = Pick<Server, 'starts'> & { readonly type: 'pause' };
+
 function serverProgram(flaw: Flaw, size: number) {
-  const program: Program<{ format: number; at: number; keys: number[] }, Message, number> = {
-    start: (_, [format = size]) => ({
-      state: { format, at: 0, keys: [] },
-      effects: [persist(format)],
+  const program: Program<Server, Message, number, never, Pause> = {
+    start: (_, records) => ({
+      state: {
+        format: records[0] ?? size,
+        starts: records.length,
+        pauses: 0,
+        at: 0,
+        times: [],
+        keys: [],
+      },
+      effects: [persist(records[0] ?? size)],
     }),
+    input(state, { starts }) {
+      const paused = { ...state, pauses: flaw === 'repeated input' ? state.pauses + 1 : 1 };
+      if (starts === state.starts) return { state: paused, effects: [setTimer('resume', 2)] };
+      return flaw === 'late input'
+        ? { state: { ...state, isStuck: true }, effects: [] }
+        : undefined;
+    },
+    timeout(state, _, { wall }: Time) {
+      const isStuck = state.isStuck || (flaw === 'late timers' && wall % 25 > 2);
+      return { state: { ...state, pauses: state.pauses - 1, isStuck }, effects: [] };
+    },
     receive(before, message, { wall }: Time) {
-      if (message.type !== 'Request') return undefined;
+      if (message.type !== 'Request' || before.isStuck || before.pauses > 1) return undefined;
+      if (
+        flaw === 'unequal distances' &&
+        wall - (before.times.at(-8) ?? -2) < 2 &&
+        before.last !== message.source
+      )
+        return undefined;
       const keys = [...before.keys, message.key].slice(-8);
-      const state = { ...before, at: Math.max(before.at, wall), keys };
+      const state = {
+        ...before,
+        at: Math.max(before.at, wall),
+        times: [...before.times, wall].slice(-8),
+        last: message.source,
+        keys,
+      };
       const copies = (key: number): number => keys.filter((one) => one === key).length;
       const ignores: Partial<Record<StressCondition, boolean>> = {
         'clock error': wall < state.at,
         'skewed load': keys.some((key) => copies(key) > 5 && key !== message.key),
         'default options': size === 64,
         'other options': state.format !== size,
+        'extreme options': size === 0,
       };
       if (flaw !== undefined && ignores[flaw]) return { state, effects: [] };
       const reply = { ...message, type: 'Reply', source: message.dest, dest: message.source };
@@ -71,6 +118,7 @@ function clientProgram(flaw: Flaw, source: string, server: string) {
 
 function soaked(flaw: Flaw, stress?: Stress) {
   const build = ({ server, clients, size = 64 }: Options): Protocol => {
+    if (!(size >= 0)) throw new RangeError('size must not be negative');
     const program = (node: string) =>
       node === server ? serverProgram(flaw, size) : clientProgram(flaw, node, server);
     const nodes = [server, ...clients];
@@ -86,10 +134,23 @@ function soaked(flaw: Flaw, stress?: Stress) {
     cluster: () => protocol,
     load: ({ random }) => random.below(1000),
     thinkTicks: 4,
+    operator({ now, state }) {
+      const input = { type: 'pause', starts: state<Server>('s')?.starts };
+      return now % 25 === 0 ? [{ type: 'input', node: 's', input }] : [];
+    },
+    faults: { kinds: stress || flaw === 'late input' ? ['crash'] : [], crashable: ['s'] },
+    checks: [
+      {
+        name: 'the server does its background work',
+        withinTicks: 40,
+        holds: ({ now, state }) =>
+          flaw !== 'catch-up under load' || now > (state<Server>('s')?.at ?? 0) + 1,
+      },
+    ],
     ticks: 50,
-    runs: 1,
+    runs: 2,
     bounds: { starvationTicks: 20 },
-    ...(stress && { stress: { build, adaptsToDelay: true, ...stress } }),
+    ...(stress && { stress: { build, adaptsToDelay: true, extended: true, ...stress } }),
   });
   return soakModel({ name: 'store', soak, replay: { protocol, options: {}, faults: [] } });
 }
@@ -97,7 +158,7 @@ function soaked(flaw: Flaw, stress?: Stress) {
 test('a correct store passes every condition', () => {
   const { verdict, faults } = soaked(undefined, {});
   expect(verdict).toBe('ok');
-  expect(Object.keys(faults).sort()).toEqual(stressConditions.toSorted());
+  expect(Object.keys(faults).sort()).toEqual(['crash', ...stressConditions].sort());
 });
 
 test.each(stressConditions)('"%s" finds a flaw that a soak without stress passes', (flaw) => {
@@ -113,7 +174,16 @@ test('a waived condition and a kept option are left out, and reported', () => {
   });
   expect(soaked('other options', { keptOptions: { size: 'why' } })).toMatchObject({
     verdict: 'ok',
-    notChecked: ['another size: why'],
+    notChecked: ['extreme options: its runs had nothing to apply it to', 'another size: why'],
   });
   expect(() => soaked(undefined, { waived: { clock: 'why' } } as Stress)).toThrow('not one of');
+});
+
+test.each(extendedRuns)('"%s" is left out, and reported, unless the model asks for it', (flaw) => {
+  const { verdict, notChecked } = soaked(flaw, {
+    extended: false,
+    waived: { 'skewed load': 'why' },
+  });
+  expect(verdict).toBe('ok');
+  expect(notChecked).toContain(`${flaw}: \`stress\` does not state \`extended\``);
 });

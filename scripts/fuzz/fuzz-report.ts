@@ -5,9 +5,10 @@ import { printable } from '../../harness/printable.ts';
 import { colors, count, duration, inLines, plural } from '../command/output.ts';
 
 export function fuzzLines(result: FuzzResult, margin = 0): readonly string[] {
-  const { runs, events, seconds, states, unconfirmed } = result;
+  const { runs, comparedRuns, events, seconds, states, unconfirmed } = result;
   const figures = [
     `${plural(runs, 'run')} (${count(result.checkedRuns)} with every check)`,
+    ...(comparedRuns > 0 ? [`${count(comparedRuns)} others against the specification`] : []),
     plural(events, 'event'),
     plural(result.operations, 'operation'),
     duration(seconds),

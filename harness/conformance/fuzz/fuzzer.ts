@@ -24,6 +24,7 @@ import { odds } from './odds.ts';
 import { preemptions } from './preemptions.ts';
 import { restore, type StoredCorpus, stored } from './stored-corpus.ts';
 import { eventsOf } from './trail.ts';
+import { TrailChecker } from './trail-checker.ts';
 
 export interface FuzzerOptions {
   readonly seed: number;
@@ -84,6 +85,10 @@ export class Fuzzer {
   readonly #sideRandom: Random;
   readonly #spent = Object.fromEntries(allSearches.map((each) => [each, 0])) as typeof shares;
   #confirmationEvents = 0;
+  readonly #trails = new TrailChecker();
+  /** What the walks, and the checks of those that reached no new state, have cost and found. */
+  readonly #yields = { walks: { effort: 0, finds: 1 }, checks: { effort: 0, finds: 1 } };
+  #trailEffort = 0;
   readonly #fixed: Required<Guided>;
   readonly #preempted: Guided;
   readonly #preemptions: Generator<Outcome, never>;
@@ -120,7 +125,7 @@ export class Fuzzer {
   }
 
   get effort(): number {
-    return Object.values(this.#spent).reduce((sum, each) => sum + each);
+    return Object.values(this.#spent).reduce((sum, each) => sum + each, this.#trailEffort);
   }
 
   /** Makes one run of the search that is furthest behind its share. One of them must be possible. */
@@ -227,16 +232,36 @@ export class Fuzzer {
       this.#waiting.set(kind === 'unsettled' ? 'stuck' : kind, [guided, outcome]);
   }
 
-  /** Counts one walk, and checks it if it is suspect. */
+  /** Counts one walk, and checks it in full if it is suspect. */
   #walk(guided: Guided, walk: () => Outcome): Outcome {
     const { explorer } = guided;
     const { events, operations } = explorer;
+    const states = explorer.corpus.size;
     const outcome = walk();
     this.counts.runs += 1;
     this.counts.events += explorer.events - events;
     this.counts.operations += explorer.operations - operations;
+    const isKept = explorer.corpus.size > states;
+    this.#yields.walks.effort += explorer.events - events;
+    this.#yields.walks.finds += Number(isKept);
     if (outcome.kind === 'suspect') this.#check(guided, outcome);
+    else if (hasSpecification(guided.model.replay)) this.#checkSteps(guided, outcome, isKept);
     return outcome;
+  }
+
+  /** A walk to a new state always meets the specification. Checks of the others get effort in proportion to their finds. */
+  #checkSteps(guided: Guided, { trail }: Outcome, isKept: boolean): void {
+    const { walks, checks } = this.#yields;
+    if (!isKept && checks.effort / checks.finds > walks.effort / walks.finds) return;
+    guided.stage ??= stageOf(guided.model, this.#spec);
+    const result = this.#trails.check(guided.stage, guided.explorer.initial, trail);
+    this.counts.comparedRuns += 1;
+    this.#trailEffort += checkedEffort * result.steps;
+    if (!isKept) {
+      checks.effort += checkedEffort * result.steps;
+      checks.finds += Number(result.isNew);
+    }
+    if (result.isSuspect) this.#check(guided, { kind: 'suspect', trail });
   }
 
   #nextWaiting(): readonly [Guided, Outcome] {

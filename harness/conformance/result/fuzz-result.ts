@@ -6,6 +6,8 @@ export interface FuzzCounts {
   /** All runs, and those among them with every check of replay. */
   runs: number;
   checkedRuns: number;
+  /** The further runs whose steps were compared with the specification, without settling. */
+  comparedRuns: number;
   events: number;
   /** The client operations that have completed. */
   operations: number;
@@ -16,7 +18,15 @@ export interface FuzzCounts {
 }
 
 export function noCounts(): FuzzCounts {
-  return { runs: 0, checkedRuns: 0, events: 0, operations: 0, unjudged: 0, unconfirmed: 0 };
+  return {
+    runs: 0,
+    checkedRuns: 0,
+    comparedRuns: 0,
+    events: 0,
+    operations: 0,
+    unjudged: 0,
+    unconfirmed: 0,
+  };
 }
 
 export interface FuzzResult extends Readonly<FuzzCounts>, Accounted {

@@ -1,4 +1,5 @@
 /** Requirements other than a client history steer the search, and every kind of run comes early. */
+
 import { expect, test } from 'vitest';
 import { fuzz } from '../../../../harness/conformance/checks/fuzz.ts';
 import { AbstractStates } from '../../../../harness/conformance/fuzz/abstract-states.ts';
@@ -19,6 +20,7 @@ import {
 } from '../../../../harness/model-api.ts';
 import { loadFor } from '../../../../harness/project-paths.ts';
 import { createWorld } from '../../../../harness/simulation/start.ts';
+import { locateModel } from '../../../../scripts/models/located-model.ts';
 
 type Replay = Model['replay'];
 
@@ -141,4 +143,20 @@ test('a state is late if no process reached it in the first half of its events',
   tally.add({ ...round, states: [...round.states, [-1, 0, 1], [-2, 0, 1]] }, 0, events);
   tally.add({ ...round, states: [[-2, 0, 1]] }, 0);
   expect(tally.result(model, 1).lateStates).toBe(1);
+});
+
+test('walks alone find a late step that only the specification forbids', async () => {
+  const model = await locateModel('two-phase-commit');
+  const loaded = await loadFor(model.project, model.replay.config);
+  const search = (mapping: Model['mapping']) => {
+    const fuzzer = new Fuzzer({ ...model, mapping }, loaded, { seed: 1 });
+    while (fuzzer.counts.runs < 150 && !fuzzer.failing) fuzzer.next(['fixed']);
+    return fuzzer;
+  };
+  const { actions } = model.mapping;
+  const deliver = (step: { before: World }) =>
+    step.before.time > 30 ? 'stutter' : Object(actions).deliver(step);
+  const wrong = search({ ...model.mapping, actions: { ...actions, deliver } });
+  expect(wrong.failing?.run.found?.kind).toBe('step');
+  expect(search(model.mapping)).toMatchObject({ failing: undefined, counts: { unconfirmed: 0 } });
 });

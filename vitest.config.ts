@@ -2,10 +2,9 @@ import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 import { workerFlags } from './bin/v8-flags.js';
-import { protocolNames } from './scripts/repository.ts';
 import { isCi } from './scripts/verify/is-ci.ts';
 import { ProgressByProtocol } from './test/progress.ts';
-import { selectedProtocols } from './test/selected-protocols.ts';
+import { unselectedProtocols } from './test/selected-protocols.ts';
 
 // UPDATE=1 rewrites the scenario files; RESULTS names a file for the results as JSON, for .ci/run.
 const { UPDATE, RESULTS } = process.env;
@@ -32,12 +31,11 @@ export default defineConfig(({ mode }) => {
   const namesFiles =
     parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true }).filter.length > 0;
   const isShort = !isCi() && !namesFiles;
-  const unselected = protocolNames().filter((name) => !selectedProtocols.includes(name));
   const reporters = isShort ? ['minimal', new ProgressByProtocol()] : ['default'];
   return {
     test: {
       include: isShort ? shortSuite : ['test/**/*.test.ts'],
-      exclude: unselected.map((name) => `test/protocols/${name}/**`),
+      exclude: unselectedProtocols.map((name) => `test/protocols/${name}/**`),
       setupFiles: ['test/setup.ts'],
       pool: 'forks',
       execArgv: [

@@ -3,6 +3,7 @@
  * on the behaviours that satisfy them, but the state search ignores them, as TLC's does.
  */
 import { type Argument, type Expr, isOperatorArgument, type Local } from './semantics/ir.ts';
+import { levelOf } from './semantics/levels.ts';
 import { resolveOverride } from './semantics/override.ts';
 import type { TemporalParts } from './semantics/temporal-parts.ts';
 import { sourceText } from './source-text.ts';
@@ -25,13 +26,13 @@ export function remarksOnAssumed(
   });
 }
 
-/** The text of the conjuncts that are not fairness conditions. */
+/** The text of the conjuncts that are not fairness conditions, or that choose one by the initial state. */
 export function otherConjuncts(
   conjuncts: readonly Expr[],
   texts: ReadonlyMap<string, string>,
 ): readonly string[] {
   return conjuncts
-    .filter((expr) => !isFairness(expr, new Map()))
+    .filter((expr) => !isFairness(expr, new Map(), 'fixed'))
     .map(({ span }) => sourceText(texts)(span).replace(/\s+/g, ' ').slice(0, shownMax));
 }
 
@@ -39,9 +40,9 @@ function placeOf({ file, line, column }: Span): string {
   return `${file}:${line}:${column}`;
 }
 
-/** Recognises WF and SF through definitions and quantifiers. `names`: the bindings of parameters and LET names. */
-function isFairness(expr: Expr, names: ReadonlyMap<Local, Expr>): boolean {
-  const isFair = (part: Expr): boolean => isFairness(part, names);
+/** Recognises WF and SF through definitions and quantifiers. `names`: the bindings of parameters and LET names. `fixed`: no IF may read a variable. */
+function isFairness(expr: Expr, names: ReadonlyMap<Local, Expr>, fixed?: 'fixed'): boolean {
+  const isFair = (part: Expr): boolean => isFairness(part, names, fixed);
   switch (expr.kind) {
     case 'fairness':
       return true;
@@ -50,11 +51,11 @@ function isFairness(expr: Expr, names: ReadonlyMap<Local, Expr>): boolean {
     case 'quantifier':
       return expr.quantifier === '\\A' && isFair(expr.body);
     case 'if':
-      return isFair(expr.then) && isFair(expr.else);
+      return !(fixed && levelOf(expr.condition) > 0) && isFair(expr.then) && isFair(expr.else);
     case 'let': {
       const defined = expr.definitions.filter(({ recursive }) => !recursive);
       const bodies = defined.map(({ local, body }) => [local, body] as const);
-      return isFairness(expr.body, new Map([...names, ...bodies]));
+      return isFairness(expr.body, new Map([...names, ...bodies]), fixed);
     }
     case 'local':
     case 'callLocal': {
@@ -69,7 +70,7 @@ function isFairness(expr: Expr, names: ReadonlyMap<Local, Expr>): boolean {
         const argument = expr.args[i] as Argument;
         return isOperatorArgument(argument) ? [] : [[local, argument] as const];
       });
-      return isFairness(definition.body(), new Map([...names, ...given]));
+      return isFairness(definition.body(), new Map([...names, ...given]), fixed);
     }
     default:
       return expr.kind === 'builtin' && expr.name === '/\\' && expr.args.every(isFair);

@@ -9,7 +9,7 @@ import { loadGrammar } from '../../../harness/tla/syntax/grammar.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
-function fairActions(isFair: string, times = 'Nat', premise = '') {
+function clock(isFair: string, times = 'Nat', premise = '') {
   const text = `---- MODULE Clock ----
 EXTENDS Naturals
 VARIABLES now, done
@@ -18,11 +18,15 @@ Finish(n) == n \\notin done /\\ done' = done \\cup {n} /\\ UNCHANGED now
 Next == (\\E time \\in ${times} : Tick(time)) \\/ \\E n \\in 1..2 : Finish(n)
 Spec == now = 0 /\\ done = {} /\\ [][Next]_<<now, done>> /\\ (${premise} WF_<<now, done>>(${isFair}))
 ====`;
-  const spec = loadSpec({
+  return loadSpec({
     resolver: memoryResolver({ 'Clock.tla': text }),
     specPath: 'Clock.tla',
     config: { text: 'SPECIFICATION Spec', file: 'Clock.cfg' },
   });
+}
+
+function fairActions(...given: Parameters<typeof clock>) {
+  const spec = clock(...given);
   const [state = []] = spec.initialStates();
   return fairSuccessors(spec, state, () => true)?.map(({ action, args }) => [action, ...args]);
 }
@@ -43,4 +47,11 @@ test('of a billion successors, only the first are tried', () => {
 test('fairness under a constant condition applies if that holds', () => {
   expect(fairActions('Finish(2)', '1..2', '1 < 2 =>')).toEqual([['Finish', 2]]);
   expect(fairActions('Finish(2)', '1..2', '2 < 1 =>')).toEqual([]);
+});
+
+test('fairness that depends on the initial state is named as not checked', () => {
+  const undecided = (condition: string) =>
+    clock('Finish(2)', 'Nat', `IF ${condition} THEN WF_done(Finish(1)) ELSE`).undecided;
+  expect(undecided('now = 0')).toEqual([expect.stringContaining('IF now = 0')]);
+  expect(undecided('1 = 0')).toEqual([]);
 });

@@ -206,7 +206,8 @@ function backwardFailure(
   const { edge, world } = nearest;
   const events = forward.walk.eventsTo(world);
   const instead = insteadOf(forward, edge);
-  const about = { events, instead, count: missing.length, model };
+  const uncovered = missing.filter(({ action }) => action === edge.action).length;
+  const about = { events, instead, count: missing.length, uncovered, model };
   return reportUncovered(session, edge, about, options);
 }
 
@@ -221,7 +222,8 @@ function wrongWaiver(
   for (const [name, { edges, why }] of Object.entries(waivers)) {
     const count = missing.filter(({ action }) => action === name).length;
     if (count === edges) continue;
-    const summary = `the model waives ${edges} ${edges === 1 ? 'edge' : 'edges'} of ${name} (${why}), but ${count === 0 ? 'none' : count} ${count <= 1 ? 'is' : 'are'} uncovered`;
+    const remedy = count === 0 ? 'remove the waiver' : `state \`edges: ${count}\``;
+    const summary = `the model waives ${edges} ${edges === 1 ? 'edge' : 'edges'} of ${name} (${why}), but ${count === 0 ? 'none' : count} ${count <= 1 ? 'is' : 'are'} uncovered. If that change is intended, ${remedy}`;
     return { kind: 'unrealised', name, summary, story: summary, events: [] };
   }
   return undefined;

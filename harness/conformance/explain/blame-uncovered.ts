@@ -7,11 +7,11 @@ import { type Blame, type Means, undecided } from './decide-blame.ts';
 import { ifDefined, searchViolation, statesMax } from './search-violation.ts';
 import { findSpecProblem } from './spec-self-check.ts';
 
-/** Either the specification allows too much, or the code omits something. */
+/** Either the specification allows too much, or the code omits something. `uncovered` counts the edges of its action, if they are known. */
 export function blameUncovered(
   session: Session,
   model: Model,
-  { source, target }: Edge,
+  { source, target, action, uncovered }: Edge & { readonly uncovered?: number | undefined },
   { check, investigation }: Means,
 ): Blame {
   const { spec } = session;
@@ -41,8 +41,8 @@ export function blameUncovered(
   const fault = findSpecProblem(model.configs, check, investigation.begin('last'));
   if (fault?.broken === true) return { party: 'specification', reason: fault.reason };
   return undecided(
-    'no property forbids or requires the step: the code omits it, the workload never ' +
-      'triggers it, or the specification lacks a property',
+    'no property forbids or requires the step. If the code should take it, check the code and the workload. If it is only ' +
+      `allowed, add \`waived: { ${action}: { edges: ${uncovered ?? '...'}, why: '...' } }\` to the scope of ${model.refine.config}`,
     fault,
   );
 }

@@ -32,7 +32,7 @@ import { type Checks, type Run, runOnce } from '../run/run.ts';
 import { type Investigation, type IsOver, until } from '../shrink/investigation.ts';
 import { type Consequence, describeConsequence, findConsequence } from './consequence.ts';
 import { isAlwaysMisnamed } from './misnamed-step.ts';
-import { sameStep } from './nearest-steps.ts';
+import { sameStep, sameSteps } from './nearest-steps.ts';
 import { ifDefined, searchViolation, statesMax } from './search-violation.ts';
 import { type CheckConfig, findSpecProblem, type SpecProblem } from './spec-self-check.ts';
 
@@ -234,8 +234,17 @@ function blameStep(
       fault,
     );
   }
+  const several = sameSteps(spec, forbidden, searches.begin('last'));
+  if (several !== undefined && step !== undefined) {
+    return undecided(
+      `the specification allows this step as ${several.join(', then ')}. If the code may do all that at once, ` +
+        `return the list of these actions from the mapping's rule \`${step.event.type}\``,
+      fault,
+    );
+  }
   return undecided(
-    'neither side was found to violate a property: the specification may be too strict, or lack a property',
+    'neither side was found to violate a property: the specification may be too strict, or lack a property. ' +
+      'If the code has only chosen another policy, let the action allow both',
     fault,
   );
 }

@@ -1,4 +1,5 @@
 /** The steps that the spec allows from a state, ordered by their similarity to the step that the code took. */
+import type { IsOver } from '../shrink/investigation.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import { showAction } from '../mapping/dictionary.ts';
 import { differences, differingVariables } from '../mapping/difference.ts';
@@ -26,6 +27,29 @@ export function sameStep(
     ({ state }) => differingVariables(spec, state, after).length === 0,
   );
   return same && { text: showAction({ name: same.action, args: same.args }), action: same.action };
+}
+
+/** The longest sequence of actions that one step of the code is compared with. */
+const sequenceMax = 3;
+
+/** A shortest sequence of the spec's steps that leads to the same state as the forbidden one, if a bounded search finds one. */
+export function sameSteps(
+  spec: Spec,
+  { before, after }: Forbidden,
+  isOver: IsOver,
+): readonly string[] | undefined {
+  const queue = [{ state: before, texts: [] as readonly string[] }];
+  for (const from of queue) {
+    if (from.texts.length === sequenceMax || queue.length > successorsMax || isOver()) break;
+    for (const { action, args, state } of ifDefined(() =>
+      spec.successors(from.state, successorsMax),
+    ) ?? []) {
+      const texts = [...from.texts, showAction({ name: action, args })];
+      if (differingVariables(spec, state, after).length === 0) return texts;
+      queue.push({ state, texts });
+    }
+  }
+  return undefined;
 }
 
 /**

@@ -229,7 +229,7 @@ describe('a behaviour that the code does not have', () => {
   it('is left undecided if no property decides', () => {
     expect(run(oneClient).failure?.guilty).toMatchObject({
       party: 'undecided',
-      reason: expect.stringContaining('no property forbids or requires the step'),
+      reason: expect.stringMatching(/no property forbids or requires.*waived: { Call: { edges: 8,/),
     });
   });
 });

@@ -31,6 +31,8 @@ export interface CdnOptions extends Layout, Partial<Tuning> {
 export function cdn({ site = [], ...options }: CdnOptions): Protocol<CdnProgram> {
   const settings = { ...defaultTuning, ...options };
   checkSettings(settings);
+  if (site.some(({ date }) => Number.isNaN(date)))
+    throw new RangeError('the date of a page must be a number');
   const { origin, shield, pops, clients } = settings;
   const [edge, client] = [edgeProgram(settings), clientProgram(settings)];
   const programs = new Map<NodeId, CdnProgram>([

@@ -47,8 +47,12 @@ export function copsCausal(options: CopsOptions): Protocol<ShardProgram | Client
   const clients = [...homes.keys()];
   const protocol = protocolOf('cops-causal', programs, clients);
   const checked = inPieces(validated(protocol, copsShapes([...sites.keys()], clients)));
-  return withOptions(checked, options, {
-    fixed: ['sites'],
-    changeable: ['clients', 'retryTicks', 'resendTicks', 'resendMax', 'pollTicks'],
-  });
+  return withOptions(
+    checked,
+    { ...options, ...numbers },
+    {
+      fixed: ['sites'],
+      changeable: ['clients', 'retryTicks', 'resendTicks', 'resendMax', 'pollTicks'],
+    },
+  );
 }

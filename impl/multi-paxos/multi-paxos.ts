@@ -42,7 +42,8 @@ export function multiPaxos(options: MultiPaxosOptions): Protocol {
       throw new RangeError(`${name} must be a whole number of at least 1, or Infinity`);
   if (Number.isFinite(heartbeatTicks) && electionTicks < 2 * heartbeatTicks)
     throw new RangeError('electionTicks must be at least twice heartbeatTicks');
-  const server = serverProgram({ servers, heartbeatTicks, electionTicks, retained, ballotMax });
+  const setting = { servers, heartbeatTicks, electionTicks, retained, ballotMax };
+  const server = serverProgram(setting);
   const client = clientProgram(servers, retryTicks);
   const protocol: Protocol = {
     name: 'multi-paxos',
@@ -52,15 +53,19 @@ export function multiPaxos(options: MultiPaxosOptions): Protocol {
   };
   const shapes = { operations: operationShape, inputs: giveUp } satisfies Shapes;
   const checked = inPieces(validated(protocol, shapes));
-  return withOptions(checked, options, {
-    fixed: ['servers'],
-    changeable: [
-      'clients',
-      'heartbeatTicks',
-      'electionTicks',
-      'retryTicks',
-      'retained',
-      'ballotMax',
-    ],
-  });
+  return withOptions(
+    checked,
+    { ...options, ...setting, retryTicks },
+    {
+      fixed: ['servers'],
+      changeable: [
+        'clients',
+        'heartbeatTicks',
+        'electionTicks',
+        'retryTicks',
+        'retained',
+        'ballotMax',
+      ],
+    },
+  );
 }

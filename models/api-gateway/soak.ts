@@ -87,7 +87,7 @@ export const soak = defineSoak({
     'all down',
   ],
   runs: 8,
-  stress: { build },
+  stress: { extended: true, build },
   bounds: {
     recoveryTicks: failoverTicks,
     failoverTicks,

@@ -155,7 +155,7 @@ export const soak = defineSoak<Setting, View['memory']>({
       },
     },
   ],
-  stress: { build: cdn },
+  stress: { extended: true, build: cdn },
   bounds: {
     recoveryTicks: lostCallTicks,
     failoverTicks: (setting) => routingTicks(setting) + lostCallTicks(setting),

@@ -42,7 +42,14 @@ export const soak = defineSoak({
   condition: true,
   // These read whole logs, and replay checks them.
   stepProperties: [],
-  stress: { build: copsCausal },
+  stress: {
+    extended: true,
+    build: copsCausal,
+    convergence(view) {
+      const newest = Math.max(...shardsIn(view).map(({ store }) => store.clock));
+      return (later) => shardsIn(later).every(({ store }) => store.checkpoint >= newest);
+    },
+  },
   bounds: {
     starvationTicks: operationTicks,
     failoverTicks: operationTicks,

@@ -65,7 +65,7 @@ export const soak = defineSoak({
         nodes.every((node) => lag(view, node) <= deliveryTicks(view.setting) / cycleTicks),
     },
   ],
-  stress: { adaptsToDelay: true, build: (options) => connection(options) },
+  stress: { extended: true, adaptsToDelay: true, build: (options) => connection(options) },
   bounds: {
     recoveryTicks: (setting) =>
       setting.probeTicksMax + migrationTicks(setting) + deliveryTicks(setting),

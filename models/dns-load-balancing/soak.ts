@@ -59,7 +59,7 @@ export const soak = defineSoak({
       holds: ({ setting, state }) => unconverged(settingsFor(setting), state) ?? true,
     },
   ],
-  stress: { build },
+  stress: { extended: true, build },
   bounds: {
     recoveryTicks: of(
       (own) =>

@@ -58,7 +58,9 @@ export const soak = defineSoak({
     },
   ],
   stress: {
+    extended: true,
     keptOptions: { hasLifecycle: 'it selects the interface that the load uses' },
+    uncheckedOptions: { workTicks: 'it stands for the application, which may be too slow' },
     build: http,
   },
   bounds: {

@@ -76,7 +76,11 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['all down'],
   runs: 6,
-  stress: { servesWithout: ['Probe', 'Healthy'], build: (options) => cluster(options) },
+  stress: {
+    extended: true,
+    servesWithout: ['Probe', 'Healthy'],
+    build: (options) => cluster(options),
+  },
   bounds: {
     recoveryTicks: (setting) => servedAfter(setting.probeTicks + setting.announceTicks, setting),
     failoverTicks: (setting) => servedAfter(reactionTicks(setting), setting),

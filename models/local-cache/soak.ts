@@ -60,7 +60,7 @@ export const soak = defineSoak<CacheSettings>({
   runs: 8,
   ticks: 150,
   condition: freshReads,
-  stress: { build: (settings) => cluster({ settings, keys }) },
+  stress: { extended: true, build: (settings) => cluster({ settings, keys }) },
   bounds: {
     recoveryTicks,
     failoverTicks: recoveryTicks,

@@ -132,7 +132,7 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['all down', { kind: 'node isolated', among: [repositoryNode] }],
   runs: 5,
-  stress: { build: (options, setting) => withSetup(mergeQueue(options), setting) },
+  stress: { extended: true, build: (options, setting) => withSetup(mergeQueue(options), setting) },
   bounds: {
     starvationTicks: roundTripTicks + 1,
     failoverTicks: roundTripTicks + 1,

@@ -61,7 +61,14 @@ export const soak = defineSoak<Setting, Memory>({
   ],
   recoversFrom: ['all down'],
   runs: 7,
-  stress: { build: multiPaxos },
+  stress: {
+    extended: true,
+    build: multiPaxos,
+    convergence(view) {
+      const slot = Math.max(...statesOf(view).map(({ applied }) => applied));
+      return (later) => statesOf(later).every(({ applied }) => applied >= slot);
+    },
+  },
   bounds: {
     recoveryTicks: failoverTicks,
     failoverTicks,

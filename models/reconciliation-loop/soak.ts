@@ -71,7 +71,11 @@ export const soak = defineSoak<Cluster, Memory>({
   recoversFrom: ['all down', 'network outage'],
   runs: 7,
   ticks: 250,
-  stress: { build: reconciliationLoop },
+  stress: {
+    extended: true,
+    build: reconciliationLoop,
+    exactInputs: { metrics: 'the window is counted in samples, so a copy is a new sample' },
+  },
   bounds: {
     recoveryTicks: ({ retryTicks }) => retryTicks + roundTripTicks + callTicks,
     failoverTicks: callTicks,

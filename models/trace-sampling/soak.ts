@@ -145,6 +145,7 @@ export const soak = defineSoak({
   ticks: 2 * drainTicks,
   runs: 6,
   stress: {
+    extended: true,
     build: (options, setting) => withSetup(traceSampling(options), setting),
     waived: {
       'odd names': 'a collector whose name does not fit into tracestate is refused at the start',

@@ -57,7 +57,7 @@ export const soak = defineSoak({
   survives: ['packet loss'],
   recoversFrom: ['node down', 'node isolated', 'all down'],
   settleTicks: 200,
-  stress: { build },
+  stress: { extended: true, build },
   bounds: {
     // One resend, the deadline of the open transaction, one that is refused, and one that commits.
     recoveryTicks: resendTicks + deadlineTicks + 5 + 3 * transactionTicks,
@@ -74,6 +74,14 @@ export const soak = defineSoak({
   },
   checks: [
     allAgree,
+    {
+      name: 'without faults, every transaction that no participant refuses commits',
+      at: 'always',
+      holds: ({ phase, memory: { current }, state }) =>
+        phase !== 'calm' ||
+        current % 5 === 1 ||
+        phasesAt({ state }, 'client').get(current - 1) !== 'aborted',
+    },
     {
       name: 'the coordinator has forgotten every transaction',
       at: 'rest',

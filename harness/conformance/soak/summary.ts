@@ -32,6 +32,12 @@ type Totals = Pick<
   | 'notChecked'
 >;
 
+/** The fields of `stress` that only one condition checks. */
+const claims = [
+  ['convergence', 'catch-up under load'],
+  ['keepsRate', 'late timers'],
+] as const;
+
 export class Summary {
   readonly #model: SoakedModel;
   readonly #ledger: Ledger;
@@ -57,6 +63,13 @@ export class Summary {
     this.#model = model;
     this.#unsent = new Set(model.soak.stress?.servesWithout);
     this.#ledger = new Ledger(model, 'sample');
+    for (const [claim, condition] of claims) {
+      const why = model.soak.stress?.[claim] && whyLeftOut(model, condition);
+      if (why)
+        this.#shortfalls.push(
+          `stress.${claim} needs the condition "${condition}", which is left out: ${why}`,
+        );
+    }
   }
 
   add(run: Run): void {

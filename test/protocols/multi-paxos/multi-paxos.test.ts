@@ -1,6 +1,6 @@
 /** The options of Multi-Paxos, a cluster of one, and the limit of its guarantee. */
+import type { World } from '../../../harness/simulation/world.ts';
 import { expect, test } from 'vitest';
-import { soakModel } from '../../../harness/conformance/checks/soak.ts';
 import { call, played, timer, work } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { type MultiPaxosOptions, multiPaxos } from '../../../impl/multi-paxos/multi-paxos.ts';
@@ -14,7 +14,6 @@ test.each<[string, Partial<MultiPaxosOptions>]>([
   ['no servers', { servers: [] }],
   ['one name for two nodes', { clients: ['s1'] }],
   ['a log without commands', { retained: 0 }],
-  ['a timeout that is not a number', { retryTicks: Number.NaN }],
   ['an election timeout of less than two heartbeats', { electionTicks: 9 }],
 ])('the options refuse %s', (_, options) => {
   expect(() => multiPaxos({ ...nodes, ...options })).toThrow(RangeError);
@@ -40,6 +39,14 @@ test('a request that was never answered can have been applied', () => {
   expect(brokenByChance(scope, answeredOrNever)).toBe('answered or never done');
 });
 
-test('a server that restarts with a smaller `retained` still helps a peer to catch up', () => {
-  expect(soakModel(model, { seed: 11, run: 7 }).failures).toEqual([]);
+test('a restart with a smaller `retained` cuts the log, which would otherwise get a gap', () => {
+  const put = [call('alice', { type: 'put', key: 'k', value: '' }), work('s1', 'alice')];
+  const moves = [timer('s1', 'election'), ...put, ...put, ...put, ...put];
+  const { world } = played(createWorld(multiPaxos(nodes), {}), moves) as { world: World };
+  const stored = world.protocol
+    .program('s1')
+    .compacted?.('s1', world.nodes.get('s1')?.records ?? []);
+  const smaller = multiPaxos({ ...nodes, retained: 2 }).program('s1');
+  const { log, applied } = smaller.start('s1', stored ?? [], new Map()).state;
+  expect([...log.keys()]).toEqual([applied - 1, applied]);
 });

@@ -15,7 +15,7 @@ import { whyLeftOut } from './stress-plan.ts';
 type Given = Session['inputs'][number];
 
 const repeatedInputs = 3;
-const lateInputs = 8;
+const lateInputs = 12;
 
 const typeOf = ({ input }: InputEvent): string =>
   isRecord(input) && typeof input.type === 'string'
@@ -89,7 +89,7 @@ export function lateInput(session: Session, random: Random): boolean {
   for (const given of givenSince(session, 0))
     byType.set(typeOf(given.event), [...(byType.get(typeOf(given.event)) ?? []), given]);
   const lists = random.shuffled([...byType.values()]);
-  for (let round = 0; round < Math.min(lateInputs, 4 * lists.length); round++) {
+  for (let round = 0; round < Math.min(lateInputs, 6 * lists.length); round++) {
     const { event, position } = random.pick(lists[round % lists.length] as Given[]);
     const subject = subjectOf(session, event) ?? event.node;
     if ((session.restarts.get(subject) ?? 0) < position && mayRestart(session, subject))

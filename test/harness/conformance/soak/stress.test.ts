@@ -187,3 +187,66 @@ test.each(extendedRuns)('"%s" is left out, and reported, unless the model asks f
   expect(verdict).toBe('ok');
   expect(notChecked).toContain(`${flaw}: \`stress\` does not state \`extended\``);
 });
+
+test('an exact input and an unchecked option are left out, and reported', () => {
+  const stress = { exactInputs: { pause: 'why' }, uncheckedOptions: { size: 'why' } };
+  for (const flaw of ['repeated input', 'extreme options'] as const)
+    expect(soaked(flaw, stress)).toMatchObject({
+      verdict: 'ok',
+      notChecked: expect.arrayContaining(['an extreme size: why', 'a repeated or late pause: why']),
+    });
+});
+
+test('a false `convergence` fails, and is vacuous without its condition', () => {
+  const convergence = () => () => 'behind';
+  expect(soaked(undefined, { convergence }).failures[0]?.summary).toMatch(/^convergence.*behind/);
+  expect(soaked(undefined, { convergence, extended: false }).verdict).toBe('vacuous');
+});
+
+type Beats = Record<'beatTicks' | 'expiryTicks', number>;
+
+/** The failures of a node whose work is a heartbeat, which counts unless it has expired. */
+function beating(refusal: (options: Beats) => string | false, stress?: Stress): string {
+  const build = (options: Beats): Protocol => {
+    const problem = refusal(options);
+    if (problem) throw new RangeError(problem);
+    const { beatTicks, expiryTicks } = options;
+    const beat = () => ({ state: beatTicks < expiryTicks, effects: [setTimer('beat', beatTicks)] });
+    const program = () => ({ start: beat, timeout: beat, receive: beat });
+    return { name: 'beat', nodes: ['n'], clients: [], program, options: { fixed: options } };
+  };
+  const protocol = build({ beatTicks: 2, expiryTicks: 5 });
+  const soak = defineSoak({
+    cluster: () => protocol,
+    isProgress: ({ after }) => after,
+    ticks: 50,
+    runs: 1,
+    bounds: {},
+    stress: { build, extended: true, waived: { 'default options': 'none' }, ...stress },
+  });
+  const { failures } = soakModel({
+    name: 'beat',
+    soak,
+    replay: { protocol, options: {}, faults: [] },
+  });
+  return failures.map(({ summary }) => summary).join();
+}
+
+const rule = 'beatTicks must be between 0 and expiryTicks';
+const strict = ({ beatTicks, expiryTicks }: Beats) =>
+  !(beatTicks > 0 && beatTicks < expiryTicks) && rule;
+
+test.each<[string, (options: Beats) => string | false]>([
+  ['NaN is accepted', () => false],
+  ['does not name beatTicks', (options) => strict(options) && 'invalid options'],
+  ['busy loop', (options) => options.beatTicks !== 0 && strict(options)],
+  ['sets beat to -1 ticks', (options) => options.beatTicks !== -1 && strict(options)],
+  ['6 is accepted in place of 2', (options) => !(options.beatTicks > 2) && strict(options)],
+])('an option fails with "%s"', (text, refusal) => {
+  expect(beating(refusal)).toContain(text);
+});
+
+test('a node that counts timers fails only if it claims `keepsRate`', () => {
+  expect(beating(strict)).toBe('');
+  expect(beating(strict, { keepsRate: true })).toMatch(/^keepsRate/);
+});

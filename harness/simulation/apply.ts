@@ -265,7 +265,7 @@ function decide(world: World, node: NodeId, input: unknown): Taken | undefined {
   const before = world.nodes.get(node);
   if (before?.up !== true) return undefined;
   if (world.options.strict === true) deepFreeze(input);
-  const answer = memoized(world, before, `input ${keyOf(input)}`, () =>
+  const answer = memoized(world, before, world.options.remembers && `input ${keyOf(input)}`, () =>
     ask(world, node, (program, now) => program.input?.(before.state, input, now)),
   );
   return answer === undefined ? undefined : { world, node, answer };

@@ -33,3 +33,17 @@ test('what is added to a set and has no value is refused with its place', () => 
   expect(() => convertedAfter(last, new Set([1, 2, undefined]))).toThrow('{2}: undefined');
   expect(() => convertedAfter(last, new Set([1, 2, 'a']))).toThrow(/compare/);
 });
+
+test('nested data has one value, whichever similar data came before it', () => {
+  const around = (x: unknown): unknown[] => [
+    ...[[x], [x, x], { a: x }, { b: x }, { a: x, b: x }, { 0: x }, new Set([x]), new Set()],
+    ...[new Map([['a', x]]), new Map([[x, 0]]), new Map(), [], {}],
+  ];
+  const all = () => [0, 1].flatMap(around).flatMap(around);
+  const others = all();
+  for (const one of all()) {
+    const last = convertedAfter(undefined, one);
+    const wrong = others.filter((other) => convertedAfter(last, other).value !== fromPlain(other));
+    expect(wrong).toEqual([]);
+  }
+});

@@ -7,6 +7,7 @@ export const recorded = {
     "MCLeaderLeaseRefineCrash.cfg": [23, 75, 8],
     "MCLeaderLeaseRefineWritesLarge.cfg": [301, 1368, 14],
     "MCSteadyClocks.cfg": [3966, 28972, 23],
+    "MCFencedReads.cfg": [1037, 6732, 15],
   },
   costs: {
     "messagesPerOperation": 11,

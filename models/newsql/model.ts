@@ -42,6 +42,7 @@ export const model = defineModel({
     'MCNewSqlWriteSkew.cfg',
     'MCNewSqlIncrements.cfg',
     'MCNewSqlTwoWriters.cfg',
+    'MCNewSqlRetry.cfg',
     { file: 'MCNewSqlDebugInDoubt.cfg', expect: { violation: 'DebugInDoubt' } },
     { file: 'MCNewSqlDebugReadPassesWriter.cfg', expect: { violation: 'DebugReadPassesWriter' } },
     { file: 'MCNewSqlBrokenSkew.cfg', expect: { violation: 'RefinesStrictSerializability' } },

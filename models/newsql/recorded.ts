@@ -5,6 +5,7 @@ export const recorded = {
     "MCNewSqlWriteSkew.cfg": [1470, 7114, 16],
     "MCNewSqlIncrements.cfg": [321, 1397, 12],
     "MCNewSqlTwoWriters.cfg": [1782, 7739, 12],
+    "MCNewSqlRetry.cfg": [55, 161, 8],
   },
   costs: {
     "messagesPerOperation": 70.2,

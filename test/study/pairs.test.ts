@@ -20,8 +20,9 @@ test.each(selectedProtocols)(
     const model = await locateModel(name);
     const { readme, texts, configs } = sourcesOf(model, model.project);
     const [lesson = ''] = readme.split('\n# Reference');
-    for (const part of [lesson, ...lesson.split('\n## ').filter((each) => /^Rule \d/.test(each))])
-      expect(part).toContain('<!-- pair:');
+    expect(lesson).toContain('<!-- pair:');
+    for (const rule of lesson.split('\n## ').filter((each) => /^Rule \d/.test(each)))
+      expect(rule).toMatch(/<!-- pair:[\s\S]*\swithout: /);
     for (const [comment] of readme.matchAll(/<!-- pair:[\s\S]*?-->/g)) {
       const pair = readPair(comment, texts, configs);
       expect.soft(pair, comment).toBeDefined();

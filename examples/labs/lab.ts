@@ -101,7 +101,7 @@ export function actionStage<N extends Node>(stage: ActionStage<N>): Model {
       actions: { input: ({ event }) => action(event.input as Message) },
     },
     replay: { ...scope, histories: 20, eventsMax: 10 },
-    refine: { ...scope, worldsMax: 10_000 },
+    refine: { ...scope, worldsMax: 10_000, comparesArguments: true },
     evidence: { operations: 0, effectiveFaults: {} },
     mutants: [],
     lesson,

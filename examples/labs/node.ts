@@ -12,6 +12,29 @@ export interface Operation {
 
 type Fields = Readonly<Record<string, unknown>>;
 
+/** A symbol, so that no method of the learner replaces it. */
+export const recover = Symbol('recover');
+
+/** What a class may not contain, because the simulator could neither copy nor repeat it. */
+const unsupported: readonly (readonly [RegExp, string])[] = [
+  [/(?<=this\.)#\w+\b(?!\()/, 'use a field without #'],
+  [/(?<![.\w])set(Timeout|Interval|Immediate)(?=\()/, 'use this.setTimer() and onTimeout()'],
+  [/\b(Math\.random|crypto\.\w+|(Date|performance)\.now|new Date)\b/, 'count in a field instead'],
+];
+
+function assertSupported(Role: typeof Node): void {
+  if (!(Role?.prototype instanceof Node))
+    throw new TypeError('the file must export the classes that it began with');
+  const code = String(Role).replace(/\/\/.*|\/\*[\s\S]*?\*\/|'.*?'|".*?"/g, '');
+  for (const [pattern, advice] of unsupported) {
+    const [found] = pattern.exec(code) ?? [];
+    if (found) throw new TypeError(`a lab cannot simulate ${found}: ${advice}`);
+  }
+  for (const [name, value] of Object.entries(new Role()))
+    if (typeof value === 'function')
+      throw new TypeError(`the field ${name} is a function: write it as a method`);
+}
+
 export class Node {
   name = '';
   /** The call that waits for its answer. A crash ends it. */
@@ -45,7 +68,7 @@ export class Node {
   }
 
   /** Runs after a crash, with the fields of the last `save`. */
-  recover(): void {
+  [recover](): void {
     if ('onRestart' in this) this.#handle('Restart');
   }
 
@@ -60,8 +83,7 @@ export class Node {
   static programOf(
     Role: typeof Node,
   ): Program<Fields, Message, Fields, Operation, Message, Effect> {
-    if (!(Role?.prototype instanceof Node))
-      throw new TypeError('the file must export the classes that it began with');
+    assertSupported(Role);
     const step = (fields: Fields, run: (node: Node) => void): Step<Fields> => {
       const node = Object.assign(new Role(), structuredClone(fields));
       run(node);
@@ -72,7 +94,7 @@ export class Node {
     return {
       start: (name, records) =>
         step({ ...records.at(-1), name }, (node) =>
-          records.length === 0 ? node.save() : node.recover(),
+          records.length === 0 ? node.save() : node[recover](),
         ),
       receive,
       input: receive,

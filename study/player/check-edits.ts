@@ -193,7 +193,8 @@ function withAdvice(message: string): string {
   const [, name] = /reads (\w+)' before it has a value/.exec(message) ?? [];
   const advice = names
     ? `Every branch of an action must give each variable its next value. Write ${names.split(',')[0]}' = ..., or /\\ UNCHANGED ${names.includes(',') ? `<<${names}>>` : names}`
-    : name && `To change one entry, write ${name}' = [${name} EXCEPT ![key] = value]`;
+    : name &&
+      `Move that line up. To change one entry of a function, write ${name}' = [${name} EXCEPT ![key] = value]`;
   return [sentence(message), advice].filter(Boolean).join('.\n');
 }
 

@@ -4,6 +4,7 @@ import { refine } from '../../harness/conformance/checks/refine.ts';
 import { replay, replayEvents } from '../../harness/conformance/checks/replay.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { notCheckedRemark } from '../../harness/conformance/result/accounts.ts';
+import type { Failure } from '../../harness/conformance/result/result.ts';
 import { roundsMax } from '../../harness/conformance/run/rounds.ts';
 import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { inVariation } from '../../harness/conformance/run/variation.ts';
@@ -37,8 +38,8 @@ export interface LabPlan {
   readonly shrinkTriesMax?: number;
 }
 
-/** The guided search gets this many events for each one that a random run may have. */
-const searchFactor = 400;
+/** As in the command for a terminal. A draft that retries a few times fails only after as many losses in a row. */
+const searchEvents = 50_000;
 const brief = { buildsReport: false, shrinkTriesMax: 500 };
 
 /** A stage has the faults of all earlier ones, so their regression runs are runs of this stage too. */
@@ -58,12 +59,29 @@ export function checkLab(lab: Player, plan: LabPlan, report: Report): Promise<vo
   return runInOrder(lab, checks, report);
 }
 
+const isNondeterminism = (failure: Failure | undefined): boolean =>
+  failure?.kind === 'nondeterminism' || /not deterministic/.test(failure?.summary ?? '');
+
+/** A draft that the simulator cannot copy or repeat may be a correct protocol, so it is an error and no violation. */
+async function refutation(player: Player, failure: Failure): Promise<Outcome> {
+  const { kind, summary } = failure;
+  if (kind === 'exception' && /JSON cannot carry|not plain data/.test(summary))
+    return { verdict: 'error', words: summary.replace(/^.*?ProgramError: /, '') };
+  // Earlier runs may have filled a variable of the module. Only in a new copy does this run change it.
+  const model = inVariation(await player.withModel(player.data.model).model(), failure);
+  const again = replayEvents(model, player.spec(model.replay.config), failure.events, brief);
+  if (![failure, again].some(isNondeterminism)) return shownFailure(player, failure);
+  const words =
+    'The same events gave different results, so this draft cannot be checked.\nKeep all state in fields of the node: other variables and static fields are shared by all nodes and runs. Use no clock or random numbers.';
+  return { verdict: 'error', words };
+}
+
 async function repeat(player: Player, scripts: readonly Script[]): Promise<Outcome> {
   for (const script of scripts) {
     const model = inVariation(await player.model(), script);
     const spec = player.spec(model.replay.config);
     const failure = replayEvents(model, spec, adapted(model, script), { ...brief, shrinks: true });
-    if (failure) return shownFailure(player, { ...model.replay.variation, ...failure });
+    if (failure) return refutation(player, { ...model.replay.variation, ...failure });
   }
   const words = `No violation in ${plural(scripts.length, 'run')} that failed before, as far as the events still apply.`;
   return { verdict: 'ok', words };
@@ -90,7 +108,7 @@ async function playRandom(player: Player, plan: LabPlan): Promise<Outcome> {
   const options = { ...brief, ...plan, roundsMax, twice: true };
   const result = replay(model, player.spec(model.replay.config), options);
   const { verdict, failure, histories, outcomes, faults, shortfalls } = result;
-  if (failure) return shownFailure(player, failure);
+  if (failure) return refutation(player, failure);
   const passed = `No violation in ${plural(histories, 'run')}`;
   if (verdict !== 'ok') return { verdict: 'unknown', words: `${passed}, but ${shortfalls[0]}.` };
   const calls = outcomes.ok > 0 ? ` with ${plural(outcomes.ok, 'answered call')}` : '';
@@ -112,12 +130,12 @@ async function search(player: Player, plan: LabPlan): Promise<Outcome> {
   const model = await player.model();
   const options = {
     ...brief,
-    events: searchFactor * model.replay.eventsMax,
+    events: searchEvents,
     ...plan,
     isSample: true,
   };
   const { failure, counts } = await fuzz(model, player.spec(model.replay.config), options);
-  if (failure) return shownFailure(player, failure);
+  if (failure) return refutation(player, failure);
   if (counts.unjudged > 0)
     return { verdict: 'unknown', words: `${plural(counts.unjudged, 'run')} could not be checked.` };
   const words = `No violation in ${plural(counts.events, 'event')}. This is a sample, and no proof.`;
@@ -130,7 +148,7 @@ async function compare(player: Player): Promise<Outcome> {
   const { verdict, failure, missing, steps, edges, specStates } = result;
   const [extra] = missing;
   if (extra !== undefined) {
-    const words = `The action allows too much. In the state below, ${extra.action}${extra.args} can make a change that the code does not make. Is a guard missing, or too weak?`;
+    const words = `The action allows too much. In the state below, ${extra.action}${extra.args} can make a change that the code does not make. Is a guard missing, or a condition too weak?`;
     return { verdict: 'violation', words, detail: extra.state };
   }
   if (failure?.kind === 'exception') return { verdict: 'error', words: sentence(failure.summary) };

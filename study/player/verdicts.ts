@@ -84,7 +84,9 @@ function wordsOf(found: Finding, { lesson }: Play['model']): Words {
     case 'consistency': {
       const stuck = found.history[found.verdict.stuck];
       if (stuck?.outcome !== 'ok') return ['Their history is not linearizable.'];
-      const why = `no order of the operations explains the result of ${stuck.process}'s `;
+      // A client's name gains a prime with each call whose outcome is unknown.
+      const client = String(stuck.process).replace(/'+$/, '');
+      const why = `no order of the operations explains the result of ${client}'s `;
       const operation = value(operationText(stuck.input, lesson));
       return [`Their history is not linearizable: ${why}`, operation, '.'];
     }

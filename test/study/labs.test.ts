@@ -111,6 +111,36 @@ test.each([
   expect(words).toMatch(advice);
 });
 
+test.each([
+  [
+    'lab-election',
+    'with a helper',
+    [
+      ['Grant(', 'Give('],
+      ['Next ==', 'Grant(c, t) == Give(c, t)\n$&'],
+    ],
+  ],
+  [
+    'lab-commit',
+    'that leaves out a step without a change',
+    [['Yes(source) ==', '$&\n  /\\ source \\notin heard']],
+  ],
+  [
+    'lab-lock',
+    'with a third variable',
+    [
+      [/VARIABLES|service == <</g, '$& z,'],
+      ['Init ==', '$& z = 0 /\\'],
+      [/\(c\) ==/g, "$&\n  /\\ z' = 0"],
+    ],
+  ],
+] as const)('%s passes a specification %s', async (name, _, edits) => {
+  const lab = labFolder(name);
+  const stage = lab.stages.length - 1;
+  const { verdict, words } = await grade(lab, edited(solutionOf(lab, stage), edits), { stage });
+  expect(verdict, words).toBe('ok');
+});
+
 describe('the counter', () => {
   const lab = labFolder('lab-counter');
   const start = lab.files.get('counter.ts')!;
@@ -122,6 +152,24 @@ describe('the counter', () => {
       regressions: [{ ...script!, stage: 0 }],
     });
     expect([subject, verdict]).toEqual(['Regression runs', 'violation']);
+  });
+
+  test.each([
+    [/#id: use a field/, [[/(?<=this\.)id|id = 0/g, '#$&']]],
+    [/Math.random: count/, [['id += 1', 'id += Math.random()']]],
+    [/setTimeout: use/, [['onCall(): void {', '$& setTimeout(() => {});']]],
+    [/as a method/, [['onCall(): void', 'onCall = () =>']]],
+    [/JSON cannot carry/, [['id: this.id', '$&, ids: new Set()']]],
+    [
+      /state in fields/,
+      [
+        [/this\.last/g, 'last'],
+        ['export class', 'const last = {}; $&'],
+      ],
+    ],
+  ] as const)('refuses what it cannot simulate: %s', async (advice, edits) => {
+    const { verdict, words } = await grade(lab, edited(solutionOf(lab, 0), edits), {});
+    expect([verdict, words]).toEqual(['error', expect.stringMatching(advice)]);
   });
 
   test.each([

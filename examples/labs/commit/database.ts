@@ -1,5 +1,5 @@
 /** A database with one open transaction. Each change of its status is durable at once. */
-import { Node } from '../node.ts';
+import { Node, recover } from '../node.ts';
 
 export class Database extends Node {
   status: 'working' | 'prepared' | 'committed' | 'aborted' = 'working';
@@ -18,9 +18,9 @@ export class Database extends Node {
     this.#enter('aborted');
   }
 
-  override recover(): void {
+  override [recover](): void {
     if (this.status === 'working') this.abort();
-    super.recover();
+    super[recover]();
   }
 
   #enter(status: Database['status']): void {

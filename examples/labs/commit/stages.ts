@@ -2,9 +2,9 @@
 import {
   call,
   clusterInvariant,
+  type Event,
   freeClients,
   openOperations,
-  stepProperty,
   type World,
 } from 'lockstep/model';
 import { actionStage, codeStages, crashes, protocolOf } from '../lab.ts';
@@ -22,6 +22,18 @@ const statusesIn = ({ nodes }: World): readonly string[] =>
 const answersIn = ({ history }: World): readonly unknown[] =>
   history.flatMap(({ outcome }) => (outcome?.type === 'ok' ? [outcome.output] : []));
 
+const calls = (world: World): readonly Event[] =>
+  freeClients(world, 1).map((node) => call(node, { type: 'commit' }));
+
+/** A run has few messages, and rarely loses one twice. So those to a prepared database are lost more often. */
+function withLosses(world: World): readonly Event[] {
+  const statuses = statusesIn(world);
+  const lost = world.network.inFlight.filter(
+    ({ dest }) => statuses[databases.indexOf(dest)] === 'prepared',
+  );
+  return [...calls(world), ...lost.map((message): Event => ({ type: 'drop', message }))];
+}
+
 function settled(world: World): true | string {
   const statuses = statusesIn(world);
   if (world.history.length === 0) return true;
@@ -36,6 +48,15 @@ function settled(world: World): true | string {
 }
 
 const invariants = [
+  clusterInvariant('a commit or an abort is final', (_, { nodes }) =>
+    databases.every((name) => {
+      const { records, state } = nodes.get(name)!;
+      const statuses = [...records, state ?? records.at(-1)].map(
+        (each) => (each as Database).status,
+      );
+      return statuses.every((status) => !isFinal(status) || status === statuses.at(-1));
+    }),
+  ),
   clusterInvariant(
     'the databases and the answer agree on commit or abort',
     (_, world) => new Set([...statusesIn(world), ...answersIn(world)].filter(isFinal)).size <= 1,
@@ -53,19 +74,12 @@ export const stages = [
       name: 'lab-commit',
       replay: {
         protocol: protocolOf(roles, ['coordinator']),
-        workload: (world) => freeClients(world, 1).map((node) => call(node, { type: 'commit' })),
+        workload: calls,
         faults: [],
         eventsMax: 25,
         settled,
       },
       invariants,
-      stepProperties: [
-        stepProperty<Database>(
-          'a commit or an abort is final',
-          ({ node }) => databases.includes(node),
-          ({ before, after }) => !isFinal(before.status) || before.status === after.status,
-        ),
-      ],
       condition: {
         name: "the answer is 'committed' or 'aborted'",
         judge: ({ world }) => answersIn(world).every(isFinal),
@@ -74,7 +88,7 @@ export const stages = [
     [
       { faults: ['crash'], crashable: databases },
       { faults: ['duplication', 'reordering'] },
-      { faults: ['loss'] },
+      { faults: ['loss'], workload: withLosses },
       { faults: crashes.slice(1), crashable: Object.keys(roles) },
     ],
   ),

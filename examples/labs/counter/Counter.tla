@@ -18,5 +18,5 @@ Init ==
 Add(c, id) ==
   /\ UNCHANGED <<total, last, result>>  \* Replace this line.
 
-Next == \E c \in Client, id \in 1..2 : Add(c, id)
+Next == \E c \in Client, id \in 1..3 : Add(c, id)
 ====

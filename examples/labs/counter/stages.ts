@@ -29,7 +29,8 @@ export const stages = [
     module: 'Counter',
     node: 'server',
     Role: Solved,
-    messages: () => clients.flatMap((source) => [1, 2].map((id) => ({ type: 'Add', source, id }))),
+    messages: () =>
+      clients.flatMap((source) => [1, 2, 3].map((id) => ({ type: 'Add', source, id }))),
     variables: ({ total, last, result }: Solved) => ({ total, last, result }),
     action: ({ source, id }) => ['Add', source, id],
   }),

@@ -30,9 +30,10 @@ const suspicions =
 function settled(world: World, { steps }: FinishedRun): true | string {
   const campaigns = steps
     .filter(({ event }) => event.type === 'input')
-    .map(({ node, before }) => ({ node, term: stateOf(before, node)!.term + 1 }));
+    .map(({ node, before }) => ({ node, before, term: stateOf(before, node)!.term + 1 }));
   const [last, rival] = campaigns.sort((a, b) => b.term - a.term);
-  if (!last || last.term === rival?.term || world.nodes.get(last.node)!.crashes > 0) return true;
+  if (!last || last.term === rival?.term) return true;
+  if (world.nodes.get(last.node)!.crashes > last.before.nodes.get(last.node)!.crashes) return true;
   const { role, term } = stateOf(world, last.node)!;
   return (
     (role === 'leader' && term === last.term) ||

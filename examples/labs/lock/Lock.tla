@@ -7,6 +7,8 @@ VARIABLES
   owner,  \* the client that has the lock, or None
   queue   \* a sequence of clients, for stage 2
 
+service == <<owner, queue>>  \* If you add a variable, list it here.
+
 Init == owner = None /\ queue = <<>>
 
 \* Client c asks for the lock, and begins to wait.

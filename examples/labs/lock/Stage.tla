@@ -4,7 +4,7 @@ EXTENDS Lock, FiniteSets
 CONSTANT Stage
 VARIABLE phase
 
-vars == <<owner, queue, phase>>
+vars == <<service, phase>>
 
 Move(c, from, to) == phase[c] = from /\ phase' = [phase EXCEPT ![c] = to]
 
@@ -19,7 +19,7 @@ Releases(c) ==
 Crashes(c) ==
   /\ Stage >= 3
   /\ Move(c, "holding", "crashed")
-  /\ UNCHANGED <<owner, queue>>
+  /\ UNCHANGED service
 
 Expires(c) == Move(c, "crashed", "idle") /\ Expire(c)
 

@@ -12,6 +12,7 @@ import { bindWhole, type Session, type SessionCache } from '../mapping/session.t
 import type { Model, Waiver } from '../model/model.ts';
 import { hasSpecification } from '../model/no-specification.ts';
 import { withChecksOf } from '../model/setup-checks.ts';
+import { ArgumentEdges } from '../refine/argument-edges.ts';
 import type { Edge } from '../refine/edges.ts';
 import { type Forward, walkForward } from '../refine/forward.ts';
 import { stepCounter } from '../refine/step-accounts.ts';
@@ -57,17 +58,26 @@ export function refine(given: Model, spec: Spec, options: RefineOptions = {}): R
   ledger.declareFormulas(spec.undecided);
   ledger.declare({ replay: model.refine, mapping: session.mapping });
   ledger.add('refine', model.refine.config);
+  const count = stepCounter(ledger, session);
+  const exact = model.refine.comparesArguments
+    ? new ArgumentEdges(session, model.refine)
+    : undefined;
   const forward = walkForward(session, {
     symmetry,
     properties: ledger.counting(model),
-    onStep: stepCounter(ledger, session),
+    onStep(step, answer) {
+      count(step, answer);
+      exact?.record(step);
+    },
     twinsOf: symmetry?.twinsOf,
     worldsMax: options.worldsMax ?? model.refine.worldsMax,
     failFast: options.failFast ?? false,
     onProgress: (worlds, queued) =>
       options.onProgress?.({ done: worlds, unit: 'worlds', detail: `${queued} on the queue` }),
   });
-  const backward = forward.coverage.compare(session.spec, forward.expanded, symmetry?.twins);
+  const backward =
+    exact?.compare(forward.expanded) ??
+    forward.coverage.compare(session.spec, forward.expanded, symmetry?.twins);
   const { waived: waivers = {}, protocol, faults, crashesMax } = model.refine;
   // After an incomplete or pruned search, an uncovered edge may still be possible, so none is reported.
   const sawAll = forward.walk.complete && forward.wrong === undefined;

@@ -81,6 +81,11 @@ export interface RefineScope extends Scope {
    * false (symmetry.ts).
    */
   readonly symmetric?: readonly (readonly NodeId[])[];
+  /**
+   * For `refine`, the code must make each change of an action in a step with the same arguments. Otherwise a step with any
+   * arguments covers it. Each step must map to at most one action.
+   */
+  readonly comparesArguments?: boolean;
   /** Edges of the specification that the code never takes, by action, with their exact number and the reason. */
   readonly waived?: Readonly<Record<string, Waiver>>;
 }

@@ -114,6 +114,7 @@ export const refine: Rule = section<RefineScope>({
   worldsMax: required(number),
   mapping,
   symmetric: listOf(texts),
+  comparesArguments: flag,
   waived: recordOf(section<Waiver>({ edges: required(number), why: text })),
 });
 

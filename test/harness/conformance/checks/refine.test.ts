@@ -80,6 +80,10 @@ describe('a correct implementation', () => {
 describe('symmetric nodes', () => {
   const symmetric = [clients];
 
+  it('are refused if arguments are compared', () => {
+    expect(() => run(scoped({ symmetric, comparesArguments: true }))).toThrow('cannot be combined');
+  });
+
   it('reduce the worlds without losing any edge', () => {
     const [whole, reduced] = [run(), run(scoped({ symmetric }))];
     expect(reduced).toMatchObject({ verdict: 'ok', missing: [] });

@@ -34,5 +34,5 @@ function plotsView({ column, unit }: Chart, series: Series): Markup {
         : markup`<svg viewBox="0 0 ${width} 100" preserveAspectRatio="none" aria-hidden="true"><path d="${bars}"/></svg>`;
     return markup`<div style="--c:${colourOf(index + 1)}"><b>${name}</b><small>${column && 'highest '}${rounded(Math.max(...values))}</small><div>${drawing}</div></div>`;
   });
-  return markup`<h5>${unit}${column && `, for each ${column}`}</h5>${rows}`;
+  return markup`<header>${unit}${column && `, for each ${column}`}</header>${rows}`;
 }

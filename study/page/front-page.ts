@@ -53,7 +53,7 @@ export function frontPage(
 <main>${stages.length > 1 && markup`<section class="part wide" id="path"><h2>A first path</h2><ol class="tiles">${stages.map((entry) => tile(entry, path[entry.name]))}</ol></section>`}
 ${labs.length > 0 && markup`<section class="part wide" id="labs"><h2>Labs: write it yourself</h2><ol class="tiles">${labs.map((lab) => tile(lab, lab.goal))}</ol></section>`}
 <section class="part wide" id="ideas"><h2>Ideas</h2><ul class="tiles">${ideas.map((idea) => tile(idea, idea.question))}</ul></section>
-${parts}${own.length > 0 && markup`<section class="part wide"><h2>${parts.length === 0 ? 'Protocols' : 'Your own'}</h2><ul class="cards">${own.map((entry) => cardView(entry, []))}</ul></section>`}</main>
+${parts}${own.length > 0 && markup`<section class="part wide"><h2>${parts.length === 0 ? 'Protocols' : 'Your own'}</h2><ul class="cards">${own.map((entry) => cardView(entry, [], 3))}</ul></section>`}</main>
 ${parts.length > 0 && markup`<footer class="wide"><p>The chapters and sections are those of <i>Understanding Distributed Systems</i> by Roberto Vitillo, second edition.</p></footer>`}`;
   return documentOf(
     { title: 'Lockstep: distributed systems, one step at a time', borrows: figure && first?.name },
@@ -69,7 +69,7 @@ function chapterView(chapter: Chapter, entries: readonly Entry[]): Markup | unde
   const others = covering.filter((entry) => !here.includes(entry));
   return markup`<section class="chapter" id="chapter-${chapter.number}"><h3><span>${chapter.number}</span>${chapter.title}</h3>${
     here.length > 0 &&
-    markup`<ul class="cards">${here.map((entry) => cardView(entry, sectionsIn(entry, chapter)))}</ul>`
+    markup`<ul class="cards">${here.map((entry) => cardView(entry, sectionsIn(entry, chapter), 4))}</ul>`
   }${
     others.length > 0 &&
     markup`<p class="also">${here.length > 0 ? 'See also' : 'See'} ${others.map(
@@ -98,6 +98,10 @@ function summaryOf(promise: string): string {
   return first.length < summaryMin ? `${first} ${second}` : first;
 }
 
-function cardView({ name, title, promise, guarantee }: Entry, sections: readonly string[]): Markup {
-  return markup`<li><a href="${name}.html"><h4>${title} <small>${rangeOf(sections)}</small></h4><p>${proseMarkup(guarantee ?? summaryOf(promise))}</p></a></li>`;
+function cardView(
+  { name, title, promise, guarantee }: Entry,
+  sections: readonly string[],
+  level: number,
+): Markup {
+  return markup`<li><a href="${name}.html"><h${level}>${title} <small>${rangeOf(sections)}</small></h${level}><p>${proseMarkup(guarantee ?? summaryOf(promise))}</p></a></li>`;
 }

@@ -28,5 +28,5 @@ export function historyView(
     }${isConflicting && markup`<span class="sr">, in conflict</span>`}</span></div></li>`;
   });
   const omitted = all.length > rows.length && ` (${rows.length} of ${all.length} operations)`;
-  return markup`<section class="widget calls"><h5>What clients see${omitted}</h5><ul class="clients">${bars}</ul></section>`;
+  return markup`<section class="widget calls"><header>What clients see${omitted}</header><ul class="clients">${bars}</ul></section>`;
 }

@@ -13,7 +13,7 @@ export function pictureView(picture: readonly Drawing[], previous: readonly Draw
     if (drawing.kind === 'nodes') return undefined;
     const before = previous[index]?.kind === drawing.kind ? cellsOf(previous[index]) : undefined;
     const isNew: IsNew = (place, cell) => before !== undefined && !before.has(keyOf(place, cell));
-    return markup`<section class="widget ${drawing.kind}"><h5>${drawing.title}</h5>${widgetView(drawing, isNew)}</section>`;
+    return markup`<section class="widget ${drawing.kind}"><header>${drawing.title}</header>${widgetView(drawing, isNew)}</section>`;
   })}`;
 }
 

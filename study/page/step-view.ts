@@ -18,7 +18,7 @@ export function sourcesView(frame: Frame): Markup {
 function stutterView(frame: Frame): Markup | undefined {
   const { alone, isSpecificationOnly } = frame;
   if (isSpecificationOnly) return undefined;
-  return markup`<section class="passage"><h4><small>Specification</small></h4><p class="none">A stuttering step: no variable of the specification changes.</p></section>${
+  return markup`<section class="passage"><header><small>Specification</small></header><p class="none">A stuttering step: no variable of the specification changes.</p></section>${
     plantedView(frame, alone) ?? (alone && passageView(`${alone.name}()`, alone, 'ts', frame))
   }`;
 }
@@ -42,7 +42,7 @@ export function spaced(name: string): Markup {
 
 function pairView({ action, spec, code }: Pair, frame: Frame): Markup {
   const missing = (side: string, why: string) =>
-    markup`<section class="passage"><h4><small>${side}</small></h4><p class="none">${why}</p></section>`;
+    markup`<section class="passage"><header><small>${side}</small></header><p class="none">${why}</p></section>`;
   return markup`${spec ? passageView(action, spec, 'tla', frame) : missing('Specification', action)}${
     plantedView(frame, code) ??
     (code
@@ -113,7 +113,7 @@ export function openedView({ file, lines, names }: Passage): Markup {
 function sectionView(title: string, passage: Passage, lines: readonly Markup[]): Markup {
   const { file, prose, name } = passage;
   const language = languageOf(file);
-  return markup`<section class="passage" data-file="${file}"><h4><small>${language === 'tla' ? 'Specification' : 'Code'}</small>${whereView(passage)}<code>${spaced(title)}</code></h4><pre class="${language}" tabindex="0" aria-label="${name}"><span>${lines}</span></pre>${
+  return markup`<section class="passage" data-file="${file}"><header><small>${language === 'tla' ? 'Specification' : 'Code'}</small>${whereView(passage)}<code>${spaced(title)}</code></header><pre class="${language}" tabindex="0" aria-label="${name}"><span>${lines}</span></pre>${
     prose !== '' && markup`<p class="prose">${proseMarkup(prose)}</p>`
   }</section>`;
 }
@@ -174,5 +174,5 @@ function changedLines(
 export function diffView(changed: ChangedFunction): Markup {
   const { name, file, line, before, after } = changed;
   const [head] = commonEnds(before, after);
-  return markup`<section class="passage"><h4><small>Changed</small>${whereView({ file, line: line + head })}<code>${name && `${name}()`}</code></h4><pre class="${languageOf(file)}" tabindex="0" aria-label="${name}"><span>${changedLines(changed, [], 1)}</span></pre></section>`;
+  return markup`<section class="passage"><header><small>Changed</small>${whereView({ file, line: line + head })}<code>${name && `${name}()`}</code></header><pre class="${languageOf(file)}" tabindex="0" aria-label="${name}"><span>${changedLines(changed, [], 1)}</span></pre></section>`;
 }

@@ -81,11 +81,11 @@ function worldView(frame: Frame): Markup {
   const sides =
     faulty.text === right.text
       ? faulty
-      : markup`<section><h4 class="with">With the bug</h4>${faulty}</section><section><h4 class="without">Correct code, ${correct.hasRunOn ? 'continued without faults' : 'same events'}</h4>${right}</section>`;
+      : markup`<section><header class="with">With the bug</header>${faulty}</section><section><header class="without">Correct code, ${correct.hasRunOn ? 'continued without faults' : 'same events'}</header>${right}</section>`;
   return markup`${shared}<div class="beside">${sides}</div>${
     (frame.picture.length === 0 || lookOf(frame) === lookOf(correct)) &&
     differences.length > 0 &&
-    markup`<section class="widget"><h5>The state without the bug → with it</h5><div class="differences">${changeList(differences)}</div></section>`
+    markup`<section class="widget"><header>The state without the bug → with it</header><div class="differences">${changeList(differences)}</div></section>`
   }`;
 }
 

@@ -62,8 +62,49 @@ const linearizability: Toy = {
   },
 };
 
+const cap: Toy = {
+  title: 'Five replicas. Alice writes at the first, and then Bob reads at the last',
+  scale: 5,
+  sliders: [
+    ["Replicas on Alice's side", 1, 5, 3],
+    ['A call waits for', 1, 5, 1],
+  ],
+  result([side = 0, quorum = 0]) {
+    const isWhole = side === 5;
+    const [writes, reads] = [side >= quorum, isWhole || 5 - side >= quorum];
+    const replicas = Array.from(
+      { length: 5 },
+      (_, i) =>
+        markup`${i === side && markup`<li class="split" aria-label="partition"></li>`}<li class="${writes && i < side && 'written'}"><b>${writes && i < side ? 'new' : 'old'}</b>${i === 0 && 'Alice'}${i === 4 && 'Bob'}</li>`,
+    );
+    const waiting = writes ? 'Bob waits' : reads ? 'Alice waits' : 'Both wait';
+    const text = isWhole
+      ? 'No partition: both get an answer, and the write can reach every replica.'
+      : writes && reads
+        ? "Available, but not consistent: both get an answer, and Bob misses Alice's write."
+        : `Consistent in this run, but not available. ${waiting} until the network heals.`;
+    return markup`<ol class="replicas">${replicas}</ol><p class="banner">${text}</p>`;
+  },
+};
+
+const clocks: Toy = {
+  title: 'Alice writes, and then Bob. The store keeps the write with the later timestamp',
+  scale: 100,
+  sliders: [
+    ['Bob writes later by', 1, 100, 20],
+    ['His clock is behind by', 1, 100, 50],
+  ],
+  result([gap = 0, skew = 0]) {
+    const stamps = `Alice stamps her write 100 ms. Bob writes ${gap} ms later, and stamps his ${100 + gap - skew} ms.`;
+    const wrong = gap === skew ? 'The timestamps give no order.' : 'The newer write is lost.';
+    return verdict(gap > skew, `${stamps} ${gap > skew ? 'The newer write wins.' : wrong}`);
+  },
+};
+
 /** By the name of the idea. */
-export const toys: ReadonlyMap<string, Toy> = new Map(Object.entries({ quorums, linearizability }));
+export const toys: ReadonlyMap<string, Toy> = new Map(
+  Object.entries({ quorums, linearizability, cap, clocks }),
+);
 
 export function toyView(name: string): Markup | undefined {
   const toy = toys.get(name);

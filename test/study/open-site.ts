@@ -120,12 +120,14 @@ export async function startFigures(page: Page): Promise<void> {
   if (await page.$('#view-lesson[hidden]')) await follow(page, '#view=lesson');
 }
 
-/** What must never be on screen: a wrapped line of TLA+, a value without its middle, a picture that throws, JSON, or a message for a test's author. */
+/** What must never be on screen: a wrapped line of TLA+, a value without its middle, a picture that throws, a skipped heading level, JSON, or a message for a test's author. */
 export const blemishesOf = (page: Page) =>
   page.evaluate(() => {
     const shown = (selector: string) =>
       [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.offsetParent);
+    const level = (heading?: Element) => Number(heading?.tagName[1] ?? 0);
     return [
+      ...shown('h1, h2, h3, h4, h5').filter((each, i, all) => level(each) > level(all[i - 1]) + 1),
       ...shown('.tla .line').filter((line) => line.offsetHeight > 30),
       ...shown('.widget.error'),
       ...shown('.value').filter(({ textContent }) => /\S … \S/.test(textContent ?? '')),

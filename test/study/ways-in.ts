@@ -6,6 +6,7 @@ import { ideas } from '../../study/page/ideas.ts';
 import { lockstep } from '../cli/command.ts';
 import {
   attributesOf,
+  blemishesOf,
   check,
   follow,
   type Site,
@@ -40,6 +41,7 @@ export function testWaysIn(site: Site): void {
       const page = await site.open(`${name}.html`);
       await page.waitForSelector('figure.run[data-unmatched="[]"]');
       expect(await page.$eval('figcaption a', ({ href }) => href)).toContain(`/${protocol}.html#`);
+      expect(await blemishesOf(page)).toEqual([]);
       expect(site.takeErrors()).toEqual([]);
       await page.close();
     },
@@ -160,6 +162,16 @@ export function testWaysIn(site: Site): void {
     await page.focus('.toy input');
     await page.keyboard.press('ArrowLeft');
     expect(await textOf(page, '.toy p')).toMatch(/N = 4.* meets the write at 1 replica/);
+    await page.close();
+  });
+
+  test('trades availability for consistency with the sliders of CAP', async () => {
+    const page = await site.open('cap.html');
+    await page.focus('.toy label:last-of-type input');
+    for (const text of [/Bob misses/, /Bob misses/, /Bob waits/, /Both wait/]) {
+      expect(await textOf(page, '.toy p')).toMatch(text);
+      await page.keyboard.press('ArrowRight');
+    }
     await page.close();
   });
 

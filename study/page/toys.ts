@@ -83,7 +83,7 @@ const cap: Toy = {
       : writes && reads
         ? "Available, but not consistent: both get an answer, and Bob misses Alice's write."
         : `Consistent in this run, but not available. ${waiting} until the network heals.`;
-    return markup`<ol class="replicas">${replicas}</ol><p class="banner">${text}</p>`;
+    return markup`<ol class="replicas">${replicas}</ol><p class="banner">A call waits for ${plural(quorum, 'replica')}. ${text}</p>`;
   },
 };
 

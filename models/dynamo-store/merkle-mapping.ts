@@ -15,6 +15,7 @@ import { contains } from '../../impl/crdts/causal-context.ts';
 import type { Message, MessageOf, NodeRecord } from '../../impl/dynamo-store/message.ts';
 import { knownAt, type Replica } from '../../impl/dynamo-store/replica.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
+import { environmentStutters } from '../lib/environment-stutters.ts';
 import { messageOf, replicasOf, sentIn } from './operations.ts';
 import {
   createCache,
@@ -79,11 +80,7 @@ export const merkleSync = spec.mapping({
     crash: ({ before, node }) => (replicasOf(before).includes(node) ? ['Forget', node] : stutter),
     call: stutter,
     input: stutter,
-    restart: stutter,
-    drop: stutter,
-    duplicate: stutter,
-    partition: stutter,
-    heal: stutter,
+    ...environmentStutters,
   },
 });
 

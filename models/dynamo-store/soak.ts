@@ -1,9 +1,10 @@
 /** The soak: strong and weak operations on a few keys. Slow clients leave pauses in which tombstones are collected. */
-import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
+import { defineSoak, nodeNames, type SoakClientView, type SoakView } from 'lockstep/model';
 import { dynamoStore } from '../../impl/dynamo-store/dynamo-store.ts';
-import type { Found } from '../../impl/dynamo-store/entry.ts';
+import { type Found, hasAll } from '../../impl/dynamo-store/entry.ts';
 import { type Listing, type Operation, ticks } from '../../impl/dynamo-store/message.ts';
-import { type NodeState, settingOf } from './layout.ts';
+import { knownAt } from '../../impl/dynamo-store/replica.ts';
+import { entriesIn, type NodeState, rangesIn, settingOf } from './layout.ts';
 import { unconverged } from './siblings.ts';
 import { neighbour } from './workload.ts';
 
@@ -65,6 +66,18 @@ function finalReads({ setting }: SoakClientView<Setting>): readonly Operation[] 
   );
 }
 
+/** Each replica of a range gets every write that one of them has now. */
+function convergence({ protocol, state }: SoakView): (later: SoakView) => boolean {
+  const { replicas } = settingOf(protocol);
+  const had = replicas.flatMap((node) => [...rangesIn(state(node))]);
+  return (later) =>
+    had.every(([range, before]) =>
+      replicas
+        .flatMap((node) => rangesIn(later.state(node)).get(range) ?? [])
+        .every((one) => entriesIn(before).every(([key, old]) => hasAll(knownAt(one, key), old))),
+    );
+}
+
 const clients = ['alice', 'bob'];
 
 export const soak = defineSoak({
@@ -103,7 +116,7 @@ export const soak = defineSoak({
   ticks: ({ thinkTicks, factor }) => Math.max(factor === undefined ? 120 : 240, 8 * thinkTicks),
   // A replica compares with one other in each period. Entries, then floors, must each spread and be confirmed.
   settleTicks: ({ replicas }) => 4 * replicas * ticks.compare,
-  stress: { build: dynamoStore },
+  stress: { build: dynamoStore, extended: true, convergence },
   bounds: {
     recoveryTicks: ({ thinkTicks }) => giveUpTicks + thinkTicks + callTicks,
     failoverTicks: ({ thinkTicks }) => 2 * (thinkTicks + callTicks) + giveUpTicks,

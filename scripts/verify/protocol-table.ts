@@ -115,6 +115,6 @@ function workOf({ check, replay, refine, soak }: ProtocolResult): Readonly<Recor
     check: { done: generated, unit: 'states', budget: 120_000 },
     replay: { done: replay.events, unit: 'events', budget: 15_000 },
     refine: { done: refine.worlds, unit: 'states', budget: 4_000 },
-    ...(soak && { soak: { done: soak.events, unit: 'events', budget: 90_000 } }),
+    ...(soak && { soak: { done: soak.events, unit: 'events', budget: 105_000 } }),
   };
 }

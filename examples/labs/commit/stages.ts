@@ -88,7 +88,7 @@ export const stages = [
     [
       { faults: ['crash'], crashable: databases },
       { faults: ['duplication', 'reordering'] },
-      { faults: ['loss'], workload: withLosses },
+      { faults: ['loss'], workload: withLosses, histories: 300 },
       { faults: crashes.slice(1), crashable: Object.keys(roles) },
     ],
   ),

@@ -63,7 +63,12 @@ export function newsql(options: NewSqlOptions, replicate: Replicate = embeddedSe
   const checked = validated({ ...protocol, readsClock: true }, shapesOf(options));
   return withOptions(
     checked,
-    { ...options, ...embeddedOptions(options.raft), versionsMax: settings.versionsMax },
+    {
+      ...settings,
+      ...options,
+      ...embeddedOptions(options.raft),
+      versionsMax: settings.versionsMax,
+    },
     {
       fixed: ['shards', 'versionsMax', ...embeddedFixed],
       changeable: [

@@ -26,6 +26,7 @@ export interface Drawn {
   readonly timeoutTicks: number;
   readonly attemptsMax: number;
   readonly rowsBytesMax?: number;
+  readonly workBytesMax?: number;
 }
 
 /** The positions of the keys at which the second and later shards begin. */
@@ -56,13 +57,15 @@ export const settings = defineSettings({
   keptOptions: ['clock'],
   histories: 37,
   draw: (fc) =>
-    fc.record({
-      ...drawLimits(fc),
-      replicas: fc.constantFrom([1, 1], [1, 1], [1, 1, 1], [1, 1, 1], [1], [1, 3], [3, 1]),
-      attemptsMax: fc.constantFrom(20, 2),
-      // The small limit admits about three rows, so only the largest reads fail.
-      rowsBytesMax: fc.constantFrom(1 << 22, 1 << 22, 1 << 22, 150),
-    }),
+    fc
+      .record({
+        ...drawLimits(fc),
+        replicas: fc.constantFrom([1, 1], [1, 1], [1, 1, 1], [1, 1, 1], [1], [1, 3], [3, 1]),
+        attemptsMax: fc.constantFrom(20, 2),
+        // The small limits admit about two writes or three rows, so only the largest transactions fail.
+        small: fc.constantFrom({}, {}, { workBytesMax: 750 }, { rowsBytesMax: 150 }),
+      })
+      .map(({ small, ...others }) => ({ ...others, rowsBytesMax: 1 << 22, ...small })),
   scope(drawn) {
     const layout = layoutFor(drawn);
     return {

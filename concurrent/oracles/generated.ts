@@ -1,6 +1,7 @@
 /**
  * Compares the results and data of runs without their generated values: times, random values and the numbers of sequences.
- * A field counts as generated once it has differed between two serial runs of the same calls.
+ * A field counts as generated once it has differed between two serial runs of the same calls. If only the times and UUIDs in it
+ * differed, the text around them is still compared. So are times that only moved with the clock, as exactly as the runs allow.
  */
 import { contentKey } from '../../harness/consistency/plain.ts';
 
@@ -14,6 +15,40 @@ export type Item = readonly [name: string, value: unknown];
 export const sequenceMark = 1_357_000_000;
 const marked = /(?<!\d)1357\d{6}(?!\d)/;
 const uuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+
+/** A date with a time, or the seconds or milliseconds since 1970 in the decades around the virtual clock. */
+const time =
+  /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?|(?<![\d.])(1[6-9]|2\d)\d{8}(\d{3})?(\.\d+)?(?!\d)/g;
+const randomWord = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{20,}/gi;
+/** A time may be rounded to seconds. A comparison also allows for jitter that is too small to be learnt. */
+const [roundingMillis, jitterMillis] = [1000, 10_000];
+
+const patternOf = (value: unknown): string =>
+  String(value).replace(randomWord, '*').replace(time, '*');
+
+function millisOf(text: string): number {
+  if (text.includes(':')) return Date.parse(`${text.replace(' ', 'T')}Z`);
+  return Number(text) < 1e10 ? 1000 * Number(text) : Number(text);
+}
+
+/** The times in these values, the earliest first. */
+function timesIn(values: readonly string[] = []): readonly number[] {
+  return values
+    .flatMap((value) => value.replace(randomWord, '*').match(time) ?? [])
+    .map(millisOf)
+    .sort((a, b) => a - b);
+}
+
+/** The greatest difference between corresponding times, with its sign. */
+function shiftOf(one: readonly string[], other: readonly string[] | undefined): number {
+  const others = timesIn(other);
+  return timesIn(one)
+    .map((millis, at) => millis - (others[at] ?? millis))
+    .reduce((most, shift) => (Math.abs(shift) > Math.abs(most) ? shift : most), 0);
+}
+
+const areEqual = (one: readonly string[], other: readonly string[]): boolean =>
+  String(one.toSorted()) === String(other.toSorted());
 
 function parsed(value: unknown): unknown {
   try {
@@ -52,16 +87,21 @@ function valuesByField(items: readonly Item[]): ReadonlyMap<string, readonly str
 export class Generated {
   readonly fields = new Set<string>();
   readonly #ids = new Set<string>();
+  /** The fields that vary in more than their times and UUIDs. */
+  readonly #opaque = new Set<string>();
+  /** The fields whose times have moved further than the clock, such as an expiry with jitter. */
+  readonly #erratic = new Set<string>();
 
-  /** `other` comes from a run at another time, with other random numbers. */
-  learnFromRepeat(one: readonly Item[], other: readonly Item[]): void {
-    const others = valuesByField(other);
-    for (const [field, values] of valuesByField(one))
-      if (
-        others.get(field)?.length === values.length &&
-        String(values.toSorted()) !== String(others.get(field)!.toSorted())
-      )
-        this.fields.add(field);
+  /** `other` comes from a run at another time, with other random numbers. Neither took more than `millis`. */
+  learnFromRepeat(one: readonly Item[], other: readonly Item[], millis: number): void {
+    const repeated = valuesByField(other);
+    for (const [field, values] of valuesByField(one)) {
+      const others = repeated.get(field);
+      if (others?.length !== values.length || areEqual(values, others)) continue;
+      this.fields.add(field);
+      if (!areEqual(values.map(patternOf), others.map(patternOf))) this.#opaque.add(field);
+      if (Math.abs(shiftOf(values, others)) > millis + roundingMillis) this.#erratic.add(field);
+    }
   }
 
   /** `other` comes from a run with marked sequences. It may differ in more, if the test names an id. */
@@ -72,6 +112,7 @@ export class Generated {
         continue;
       this.fields.add(field);
       this.#ids.add(field);
+      this.#opaque.add(field);
     }
   }
 
@@ -80,7 +121,8 @@ export class Generated {
     const seen: string[] = [];
     const numbered = (field: string, value: unknown): unknown => {
       if (!this.fields.has(field)) return value;
-      if (!this.#ids.has(field) && !uuid.test(String(value))) return typeof value;
+      if (!this.#ids.has(field) && !uuid.test(String(value)))
+        return [typeof value, this.#masked(field, value)];
       seen.push(`${field} ${value}`);
       return seen.indexOf(seen.at(-1)!);
     };
@@ -89,8 +131,38 @@ export class Generated {
 
   /** One sorted line for each row. */
   rows(items: readonly Item[]): readonly string[] {
-    const masked = (field: string, value: unknown): unknown =>
-      this.fields.has(field) ? '*' : value;
-    return items.map((item) => `${item[0]} ${JSON.stringify(mapLeaves(item, masked))}`).sort();
+    return items.map((item) => this.#line(item)).sort();
+  }
+
+  /** For items that are otherwise equal: the times that differ by more than runs of at most `millis` can explain. */
+  shifts(one: readonly Item[], other: readonly Item[], millis: number): readonly string[] {
+    const others = this.#timed(other);
+    return [...this.#timed(one)].flatMap(([place, values]) => {
+      const shift = shiftOf(values, others.get(place));
+      if (Math.abs(shift) <= millis + jitterMillis) return [];
+      return `this run has a time that is ${Math.round(Math.abs(shift) / 1000)} s ${shift < 0 ? 'earlier' : 'later'} in ${place}`;
+    });
+  }
+
+  /** The values whose times can be compared, by their field and row. */
+  #timed(items: readonly Item[]): ReadonlyMap<string, readonly string[]> {
+    const places = new Map<string, string[]>();
+    for (const item of this.fields.size > 0 ? items : [])
+      for (const [field, values] of valuesByField([item])) {
+        if (!this.fields.has(field) || this.#opaque.has(field) || this.#erratic.has(field))
+          continue;
+        const place = `${field} of ${this.#line(item)}`;
+        (places.get(place) ?? places.set(place, []).get(place)!).push(...values);
+      }
+    return places;
+  }
+
+  #line(item: Item): string {
+    return `${item[0]} ${JSON.stringify(mapLeaves(item, (field, value) => this.#masked(field, value)))}`;
+  }
+
+  #masked(field: string, value: unknown): unknown {
+    if (!this.fields.has(field)) return value;
+    return this.#opaque.has(field) ? '*' : patternOf(value);
   }
 }

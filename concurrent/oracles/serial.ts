@@ -18,12 +18,14 @@ type Order = readonly Operation<Input>[];
  */
 type Timing = 'start' | 'end' | 'apart' | undefined;
 
-type Observed = Pick<Recording, 'history' | 'tables' | 'finding'>;
+type Observed = Pick<Recording, 'history' | 'tables' | 'finding' | 'lastMillis'>;
 
 /** The orders that are tried for one run, and the serial runs that are remembered. */
 const [ordersMax, rememberedMax] = [500, 5000];
 /** Before a violation, this many orders are repeated, each this often, to find generated values and chance. */
 const [probedMax, repeats] = [6, 3];
+/** If only times differ, the closest order is repeated this often, because jitter may be small a few times in a row. */
+const repeatsForTimes = 16;
 /** Changes the milliseconds and the seconds of every time. */
 const shiftMillis = 1001;
 
@@ -32,6 +34,8 @@ const resultsOf = (order: Order): readonly Item[] =>
 const rowsOf = ({ tables = {} }: Observed): readonly Item[] =>
   Object.entries(tables).flatMap(([name, rows]) => rows.map((row): Item => [name, row]));
 const itemsOf = (run: Observed): readonly Item[] => [...resultsOf(run.history), ...rowsOf(run)];
+const longerOf = (one: Observed, other: Observed): number =>
+  Math.max(one.lastMillis, other.lastMillis);
 const longestCall = ({ times }: Recording): number =>
   Math.max(0, ...[...times.values()].map(({ start, end }) => end - start));
 
@@ -80,7 +84,7 @@ export class Serial {
     const fields = [...this.#generated.fields].sort().join(', ');
     return fields === ''
       ? []
-      : [`These values are generated, and were not compared: ${excerpt(fields, 400)}.`];
+      : [`These values are generated, and were not compared exactly: ${excerpt(fields, 400)}.`];
   }
 
   /** What it cannot decide becomes the run's doubt, so that the search goes on. */
@@ -102,9 +106,13 @@ export class Serial {
     if (tried === undefined) return undefined;
     let isSteady = true;
     const closest = await this.#closest(actual, tried);
-    for (const order of closest)
-      for (let round = 1; round <= repeats; round++)
+    for (const order of closest) {
+      const isShifted =
+        order === closest[0] &&
+        this.#fitsButForTimes(actual, order, await this.#observe(actual, order, undefined));
+      for (let round = 1; round <= (isShifted ? repeatsForTimes : repeats); round++)
         isSteady = (await this.#probe(actual, order, round)) && isSteady;
+    }
     const hasTimePassed = actual.endMillis > actual.startMillis;
     for (const timing of hasTimePassed ? ([undefined, 'start', 'end'] as const) : [undefined]) {
       const orders = await this.#search(actual, timing);
@@ -121,6 +129,7 @@ export class Serial {
     }
     // A rare branch may be taken only with the random numbers of this run.
     for (const order of closest) isSteady &&= await this.#probe(actual, order, actual.seed);
+    if ((await this.#search(actual, undefined)) === undefined) return undefined;
     if (!isSteady)
       return unknown(
         'not repeatable',
@@ -161,8 +170,7 @@ export class Serial {
       dead?.every((call, at) => prefix[at] === call) === true;
     for (const order of ordersOf(actual.history, isDead)) {
       const serial = await this.#observe(actual, order, timing);
-      const fits = (): boolean =>
-        this.#firstMismatch(order, serial) < 0 && this.#rowDifferences(actual, serial).length === 0;
+      const fits = (): boolean => this.#agree(actual, serial, order);
       if (tried.length === 0 && !fits()) await this.#probe(actual, order, 1);
       if (fits()) return undefined;
       const at = this.#firstMismatch(order, serial);
@@ -194,7 +202,7 @@ export class Serial {
   async #probe(actual: Recording, order: Order, seed: number): Promise<boolean> {
     const usual = await this.#observe(actual, order, undefined);
     const other = await this.#observe(actual, order, undefined, { seed, hasTicks: true });
-    this.#generated.learnFromRepeat(itemsOf(usual), itemsOf(other));
+    this.#generated.learnFromRepeat(itemsOf(usual), itemsOf(other), longerOf(usual, other));
     if (usual.tables !== undefined) {
       const marked = await this.#observe(actual, order, undefined, {
         seed: 0,
@@ -237,18 +245,35 @@ export class Serial {
       const {
         history,
         tables,
+        lastMillis,
         limit,
         finding = limit,
       } = await this.#run({ ...variant, clients: [calls] });
-      this.#remembered.set(key, { history, tables, finding });
+      this.#remembered.set(key, { history, tables, lastMillis, finding });
     }
     return this.#remembered.get(key)!;
   }
 
-  #agree(one: Observed, other: Observed): boolean {
+  /** `order` has the calls of `one`, in the order in which `other` made them. */
+  #agree(one: Observed, other: Observed, order: Order = one.history): boolean {
+    return this.#fitsButForTimes(one, order, other) && this.#shifts(one, order, other).length === 0;
+  }
+
+  #fitsButForTimes(actual: Observed, order: Order, serial: Observed): boolean {
     return (
-      this.#firstMismatch(one.history, other) < 0 && this.#rowDifferences(one, other).length === 0
+      this.#firstMismatch(order, serial) < 0 && this.#rowDifferences(actual, serial).length === 0
     );
+  }
+
+  #shifts(actual: Observed, order: Order, serial: Observed): readonly string[] {
+    const between = (one: readonly Item[], other: readonly Item[]): readonly string[] =>
+      this.#generated.shifts(one, other, longerOf(actual, serial));
+    return [
+      ...order.flatMap((call, at) =>
+        between(resultsOf([call]), resultsOf(serial.history.slice(at, at + 1))),
+      ),
+      ...between(rowsOf(actual), rowsOf(serial)),
+    ];
   }
 
   /** The position of the first call with another result, or -1. An indeterminate call fits any. */
@@ -295,6 +320,9 @@ export class Serial {
       'No serial order of these calls gives the same results and data. The closest is:',
       ...calls,
       ...this.#rowDifferences(actual, serial).slice(0, 10),
+      ...(this.#fitsButForTimes(actual, order, serial) ? this.#shifts(actual, order, serial) : [])
+        .slice(0, 10)
+        .map((text) => excerpt(text, 240)),
     ].join('\n  ');
   }
 }

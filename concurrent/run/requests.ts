@@ -63,6 +63,8 @@ export class Requests {
   readonly refusedCalls = new Set<number>();
   /** Whether a fault of a host or a database explains an error. */
   isExplained: ((error: unknown) => boolean) | undefined;
+  /** Called for each request, packet and file operation that becomes a step. */
+  onRequest: ((owner: Owner) => void) | undefined;
   /** The requests with a `missing` member that have not taken effect. */
   suspects = 0;
   readonly #parts: RunParts;
@@ -147,7 +149,9 @@ export class Requests {
     return this.#parts.recording.isDetailed ? sourceLine() : undefined;
   }
 
-  nextId({ call }: Owner): string {
+  nextId(owner: Owner): string {
+    this.onRequest?.(owner);
+    const { call } = owner;
     const count = (this.#counts.get(call) ?? 0) + 1;
     this.#counts.set(call, count);
     this.#total++;

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
 import { Volume } from 'memfs';
 import type { Life } from '../control/control.ts';
-import { fileError } from './file-errors.ts';
+import { fileError, modeOf } from './file-errors.ts';
 import { errnoOf } from './system-error.ts';
 
 type Inode = Volume['_core']['inodes'][number];
@@ -16,6 +16,11 @@ interface Durable {
   readonly bytes: Buffer;
   /** The least length that the file has had since. */
   shortest: number;
+}
+
+/** Sees each system call on a disk, and returns its result. */
+export interface Watcher {
+  watch(name: string, args: readonly unknown[], perform: () => unknown): unknown;
 }
 
 const { O_APPEND, O_CREAT, O_RDWR, O_SYNC, O_WRONLY } = fs.constants;
@@ -30,11 +35,25 @@ const sectorBytes = 512;
 /** The limit on what one run copies from the real disk. Each name counts as a block. */
 const [copiedBytesMax, blockBytes] = [64 << 20, 4096];
 
+/** A mode without the bits of the running host's umask. */
+const masked = (mode: unknown): number => modeOf(mode) & ~process.umask();
+
+/** memfs has no umask, and no default for the flags. */
+function withDefaults(name: string, args: readonly unknown[]): readonly unknown[] {
+  const [path, second, mode] = args;
+  if (name === 'open') return [path, second ?? 'r', masked(mode ?? 0o666)];
+  if (name !== 'mkdir') return args;
+  const options = Object(typeof second === 'object' ? second : { mode: second });
+  return [path, { ...options, mode: masked(options.mode ?? 0o777) }];
+}
+
 export class Disk {
   /** The paths that the host has created, written or removed. */
   readonly changed = new Set<string>();
   /** The processes that have used each path, and whether they did so synchronously. */
   readonly users = new Map<string, Map<Life, boolean>>();
+  /** Set if hosts share the disk. */
+  watcher: Watcher | undefined;
   readonly #durable = new Map<Inode, Durable>();
   /** The paths that have been looked up on the real disk, and whether each is a folder there. */
   readonly #copied = new Map<string, boolean>();
@@ -60,6 +79,20 @@ export class Disk {
     return this.#created?._core.fds[descriptor]?.link.getPath();
   }
 
+  /** The flags of an open descriptor, or else 0. */
+  flagsOf(descriptor: unknown): number {
+    return (typeof descriptor === 'number' && this.#volume._core.fds[descriptor]?.flags) || 0;
+  }
+
+  /** Unlike `exists`, it is true for a dangling link. */
+  has(path: string): boolean {
+    try {
+      return this.#volume.lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+    } catch {
+      return false;
+    }
+  }
+
   /** Copies a real path, and `depth` levels below it. Must be called outside of the host. */
   copy(path: string, depth = 0): void {
     const parent = dirname(path);
@@ -79,7 +112,10 @@ export class Disk {
     if (name === 'open' && appendFlags.has(args[1]))
       return this.apply(name, args.with(1, appendFlags.get(args[1])));
     const volume = this.#volume;
-    const result = this.#call(name, name === 'open' ? [args[0], args[1] ?? 'r', args[2]] : args);
+    const result = this.#call(name, withDefaults(name, args));
+    if (name === 'mkdtemp') volume.chmodSync(String(result), masked(0o700));
+    if (name === 'copyFile')
+      volume.chmodSync(String(args[1]), Number(volume.statSync(String(args[0])).mode) & 0o7777);
     const file = typeof args[0] === 'number' ? volume._core.fds[args[0]] : undefined;
     if (file && (name.endsWith('sync') || file.flags & fs.constants.O_DSYNC)) this.#sync(file.node);
     if (/^(open|f?truncate)$/.test(name))
@@ -94,7 +130,8 @@ export class Disk {
     const code = volume.existsSync(path) ? 'EADDRINUSE' : fileError(volume, 'open', [path]);
     if (code !== undefined) return code === 'ENOENT' ? 'EACCES' : code;
     volume.writeFileSync(path, '');
-    volume._core.inodes[Number(volume.statSync(path).ino)]!.mode = fs.constants.S_IFSOCK | 0o755;
+    volume._core.inodes[Number(volume.statSync(path).ino)]!.mode =
+      fs.constants.S_IFSOCK | masked(0o777);
     this.changed.add(path);
     return undefined;
   }
@@ -176,7 +213,7 @@ export class Disk {
     const real = fs.statSync(path);
     this.#copiedBytes += blockBytes + (real.isFile() ? real.size : 0);
     if (this.isFull || !(real.isFile() || real.isDirectory())) return false;
-    if (real.isDirectory()) volume.mkdirSync(path);
+    if (real.isDirectory()) volume.mkdirSync(path, (real.mode & 0o777) | 0o700);
     else {
       volume.writeFileSync(path, fs.readFileSync(path), { mode: real.mode & 0o777 });
       this.#sync(volume._core.inodes[Number(volume.statSync(path).ino)]!);

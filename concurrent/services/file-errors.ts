@@ -6,6 +6,19 @@ import type { Volume } from 'memfs';
 const { O_RDWR, O_WRONLY } = fs.constants;
 const nameBytesMax = 255;
 
+/** A mode or a mask as a number. Throws as Node does for a wrong one. */
+export function modeOf(given: unknown): number {
+  const mode =
+    typeof given === 'string' && /^[0-7]+$/.test(given) ? Number.parseInt(given, 8) : given;
+  if (typeof mode === 'number' && mode === mode >>> 0) return mode;
+  const text = `The mode must be a 32-bit unsigned integer or an octal string. Received ${String(given)}`;
+  if (typeof mode === 'number')
+    throw Object.assign(new RangeError(text), { code: 'ERR_OUT_OF_RANGE' });
+  throw Object.assign(new TypeError(text), {
+    code: `ERR_INVALID_ARG_${typeof mode === 'string' ? 'VALUE' : 'TYPE'}`,
+  });
+}
+
 /** The error of a path whose folder cannot be reached. */
 function folderError(volume: Volume, path: string): string | undefined {
   const folder = dirname(path);

@@ -203,7 +203,7 @@ class Operation {
     });
   }
 
-  /** Real processes run in parallel, but nothing can stop a host between two synchronous calls. */
+  /** file-races.ts detects conflicts. Without one, a host still never finds a lock taken that another holds for one step. */
   #noteUse(path: string): void {
     const { users, changed } = this.#disk;
     const { process } = this.#origin;
@@ -212,7 +212,7 @@ class Operation {
     const living = [...own].filter(([{ isAlive }]) => isAlive);
     if (changed.has(path) && living.length > 1 && living.some(([, isSync]) => isSync))
       this.#world.remark(
-        'Hosts use the same file through synchronous functions. No other host ran between two such calls, so these races were not searched.',
+        'Hosts use the same file through synchronous functions. No other host ran between two such calls, and no run showed a conflict there.',
       );
   }
 
@@ -227,7 +227,9 @@ class Operation {
       this.#world.note(this.#origin, text, this);
     };
     try {
-      const result = this.#disk.apply(name, args);
+      const { watcher } = this.#disk;
+      const apply = (): unknown => this.#disk.apply(name, args);
+      const result = watcher ? watcher.watch(name, args, apply) : apply();
       note(() =>
         name === 'readFile'
           ? ` -> '${excerpt(result as Buffer, 24)}'`

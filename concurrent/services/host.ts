@@ -75,7 +75,7 @@ export class HostProcesses<T> {
   }
 
   #wake(): void {
-    for (const resume of this.#waiting.splice(0)) resume();
+    for (const resume of this.#waiting.splice(0)) this.#world.parts.control.outside(resume);
   }
 
   #error(what: string): Error {
@@ -84,15 +84,21 @@ export class HostProcesses<T> {
 
   #enter<R>(process: Process, body: () => R | PromiseLike<R>): Promise<R> {
     const { control } = this.#world.parts;
+    const { call, column } = control.owner ?? noCall;
+    // The caller may be another host, so the answer comes from neither. See shared-memory.ts.
+    const between = (answer: () => unknown): void => void control.enter({ call, column }, answer);
     return new Promise((resolve, reject) => {
-      const onCrash = (): void => reject(this.#error(process.exit ? 'exited' : 'crashed'));
+      const onCrash = (): void =>
+        between(() => reject(this.#error(process.exit ? 'exited' : 'crashed')));
       process.onCrash.add(onCrash);
       const release = this.isStarting ? undefined : process.hold();
-      control
-        .enter({ ...(control.owner ?? noCall), process }, async () => body())
-        .then(resolve, reject)
-        .finally(() => process.onCrash.delete(onCrash))
-        .finally(release);
+      const result = control.enter({ ...(control.owner ?? noCall), process }, async () => body());
+      between(() =>
+        result
+          .then(resolve, reject)
+          .finally(() => process.onCrash.delete(onCrash))
+          .finally(release),
+      );
     });
   }
 }

@@ -41,7 +41,8 @@ export function requestTimeouts({ parts }: World, server: net.Server): Watch | u
       clearTimeout(timer);
       if (!parser || socket.destroyed) return void socket.off('data', update);
       const { incoming } = parser;
-      const isIdle = parsers.idle().includes(parser);
+      // Node 26 lists a connection that has sent nothing as idle, but still times it out.
+      const isIdle = socket.bytesRead > 0 && parsers.idle().includes(parser);
       if (isIdle || (wasInBody ? last?.complete : incoming !== last && incoming?.complete))
         begunAt = undefined;
       [last, wasInBody] = [incoming, incoming?.complete === false];

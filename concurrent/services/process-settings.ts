@@ -1,10 +1,11 @@
-/** The environment variables and the working directory of a host, which Node keeps once for the whole process. */
+/** The environment variables, the working directory and the umask of a host, which Node keeps once for the whole process. */
 import fs from 'node:fs';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { around } from '../control/globals.ts';
 import { realProcess } from '../control/real-process.ts';
 import type { HostOptions } from '../options.ts';
+import { modeOf } from './file-errors.ts';
 import { systemError } from './system-error.ts';
 import type { World } from './world.ts';
 
@@ -29,6 +30,7 @@ export function environment(world: World, given: HostOptions['env']): NodeJS.Pro
 /** Returns the functions that undo it. */
 export function divertSettings(current: () => World | undefined): readonly (() => void)[] {
   const isInHost = (): boolean => current()?.process.machine.disk !== undefined;
+  const inherited = process.umask();
   return [
     // `path.resolve` asks the real one.
     ...[...new Set([process, realProcess])].map((owner) =>
@@ -40,6 +42,13 @@ export function divertSettings(current: () => World | undefined): readonly (() =
       if (!fs.statSync(folder).isDirectory()) throw systemError('chdir', 'ENOTDIR');
       current()!.process.folder = folder;
       return undefined;
+    }),
+    around(process, 'umask', (original, _, [mask]) => {
+      if (!isInHost()) return original();
+      const own = current()!.process;
+      const before = own.umask ?? inherited;
+      if (mask !== undefined) own.umask = modeOf(mask) & 0o777;
+      return before;
     }),
     around(process, 'loadEnvFile', (original, _, [path]) => {
       if (!isInHost()) return original();

@@ -15,10 +15,12 @@ import { DatagramFaults } from './datagram-faults.ts';
 import { Disk } from './disk.ts';
 import { divertMethods, ioSubstitute, type Simulation } from './diversions.ts';
 import { Faults } from './faults.ts';
+import { FileRaces } from './file-races.ts';
 import { HostProcesses } from './host.ts';
 import { Programs } from './modules/programs.ts';
 import { isLoopback, Network } from './network.ts';
 import { divertProcess, endIdleProgram, programIo, setUpProcess } from './process-object.ts';
+import { SharedMemory } from './shared-memory.ts';
 import { Sockets } from './sockets.ts';
 import { divertUndici } from './undici.ts';
 import { World } from './world.ts';
@@ -30,20 +32,24 @@ interface Shared {
   hasUndici?: boolean;
   programs?: Programs;
   current: Services | undefined;
+  readonly sharedMemory: Set<string>;
+  readonly decidingReads: Set<string>;
   readonly servers: Map<string, { readonly server: Server; readonly ownership: Ownership }>;
 }
 
 /** A server that does not answer must not keep the check from ending. */
 const lastQueriesMillis = 10_000;
 
-const sharedModules =
-  'The replicas and restarts of a host that is a function share the variables of modules. Those of a file do not.';
-
 const checks = new WeakMap<Control, Shared>();
 
 function sharedBy(control: Control): Shared {
   if (checks.has(control)) return checks.get(control)!;
-  const shared: Shared = { current: undefined, servers: new Map() };
+  const shared: Shared = {
+    current: undefined,
+    servers: new Map(),
+    sharedMemory: new Set(),
+    decidingReads: new Set(),
+  };
   checks.set(control, shared);
   control.lookupIo = (name, args) =>
     shared.current &&
@@ -62,8 +68,8 @@ export class Services implements Simulation {
   readonly #shared: Shared;
   readonly #random: () => number;
   readonly #disks = new Map<unknown, Disk>();
-  /** The text of each function that has started a host. */
-  readonly #functions = new Set<string>();
+  readonly #memory: SharedMemory;
+  readonly #allowsDelays: boolean;
   readonly #bridges: Bridge[] = [];
   /** The named databases of each server. */
   readonly #named = new Map<string, Set<string>>();
@@ -77,6 +83,8 @@ export class Services implements Simulation {
     this.#random = seededRandom(parts.program.seed);
     this.#shared = sharedBy(parts.control);
     this.#shared.current = this;
+    this.#memory = new SharedMemory(this.world, this.#shared.sharedMemory);
+    this.#allowsDelays = test.earlyTimersMax !== 0;
     this.#shared.hasUndici ||= divertUndici(parts.control, () => this.#shared.current?.world);
     parts.scheduler.faults = () => this.faults.events();
     parts.scheduler.isHoldingPackets = () => this.network.isHolding;
@@ -98,6 +106,11 @@ export class Services implements Simulation {
       );
     checkHostOptions(options, (other) => this.#disks.has(other));
     const disk = this.#disks.get(options.diskOf) ?? new Disk(this.#random);
+    if (options.diskOf !== undefined)
+      disk.watcher ??= new FileRaces(this.world, disk, {
+        deciding: this.#shared.decidingReads,
+        allowsDelays: this.#allowsDelays,
+      });
     const machine = this.network.add({ name, disk });
     const processes = new HostProcesses(this.world, machine, this.#starter(main, options));
     const target = { machine, host: processes, faults: options.faults ?? [] };
@@ -127,12 +140,7 @@ export class Services implements Simulation {
       setUpProcess(world, env, file);
       return start() as T;
     };
-    if (typeof main === 'function')
-      return prepared(() => {
-        if (this.#functions.has(String(main))) world.remark(sharedModules);
-        this.#functions.add(String(main));
-        return main();
-      });
+    if (typeof main === 'function') return prepared(this.#memory.watch(main));
     this.#shared.programs ??= new Programs(world.parts.control);
     const file = this.#shared.programs.find(main);
     return prepared(this.#shared.programs.main(world, file, this.#disks.size), file);

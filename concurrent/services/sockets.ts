@@ -223,6 +223,7 @@ export class Sockets {
     const write = (chunks: Chunks, done: (error?: Error) => void): void => {
       if (!owner.process.isAlive) return world.parts.control.reportStale('A connection');
       if (failure !== undefined) return done(failure);
+      world.onWrite?.(owner.process);
       waiting = done;
       const from = { ...world.origin(), process: owner.process };
       const bytes = Buffer.concat(

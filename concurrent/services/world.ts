@@ -32,6 +32,8 @@ export class Process implements Life {
   exit: { readonly error: Error; readonly isSuccess: boolean } | undefined;
   /** Its working directory, if it has changed that. */
   folder: string | undefined;
+  /** Its umask, if it has changed that. */
+  umask: number | undefined;
   isSignalled = false;
   /** For each of its sockets and file operations: whether that keeps it running. */
   readonly handles = new Set<() => boolean>();
@@ -83,6 +85,8 @@ export class World {
   readonly crashed = new Set<Machine | undefined>();
   /** Called after the run, to free what the garbage collector cannot. */
   readonly onEnd: (() => unknown)[] = [];
+  /** Called when the running code writes to a connection of this process. */
+  onWrite: ((owner: Process) => void) | undefined;
 
   constructor(parts: RunParts, requests: Requests) {
     this.parts = parts;

@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import type { Env, HostFault } from '../../concurrent/concurrent.ts';
 import { tornFileTest } from '../../examples/services/torn-file.ts';
+import { expectSame, outcome } from './real-node.ts';
 import { check, expectBugAndFix, simulate } from './support.ts';
 
 const folder = fs.mkdtempSync(join(tmpdir(), 'lockstep-files-'));
@@ -67,6 +68,36 @@ test('a host gets the results of the real disk, and leaves that unchanged', asyn
   });
   expect([result, fs.readdirSync(folder)]).toEqual(['[ok]', ['old']]);
   expect(simulated).toEqual(await observe());
+});
+
+test('new files have the modes of the real disk', () =>
+  expectSame(async () => {
+    const modes = [await outcome(() => process.umask('9'))];
+    for (const mask of [process.umask(), '027', 0]) {
+      const before = process.umask(mask);
+      const own = fs.mkdtempSync(at('modes'));
+      await files.writeFile(join(own, 'a'), '');
+      fs.writeFileSync(join(own, 'b'), '', { mode: 0o775 });
+      fs.copyFileSync(join(own, 'b'), join(own, 'c'));
+      fs.mkdirSync(join(own, 'd/e'), { recursive: true });
+      fs.mkdirSync(join(own, 'f'), '771');
+      modes.push(
+        ['..', '.', 'a', 'b', 'c', 'd', 'd/e', 'f'].map((name) =>
+          fs.statSync(join(own, name)).mode.toString(8),
+        ),
+        process.umask(before),
+      );
+    }
+    return modes;
+  }));
+
+test('each host has its own umask', async () => {
+  const real = process.umask();
+  const result = await simulate(async (env) => {
+    await env.host('a', () => process.umask(0o057));
+    expect((await env.host('b', () => process.umask())).app).toBe(real);
+  });
+  expect([result, process.umask()]).toEqual(['[ok]', real]);
 });
 
 test.each<[HostFault, string, string[]]>([

@@ -24,7 +24,8 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
   beforeEach(async () => {
     real = await connect();
     await real.query(`drop schema public cascade; create schema public; grant all on schema public to public; create table c (n int);
-      create function add() returns int language plpgsql as $$ declare old int; begin select n into old from c; update c set n = old + 1; return old + 1; end $$`);
+      create function add() returns int language plpgsql as $$ declare old int; begin select n into old from c; update c set n = old + 1; return old + 1; end $$;
+      create procedure adds(inout n int) language plpgsql as $$ begin n := add(); end $$`);
     return () => real.end();
   });
   const reset = 'delete from c; insert into c values (0)';
@@ -45,6 +46,7 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     [`begin; ${append}; commit;`],
     ['with old as (table c) update c set n = old.n + 1 from old returning c.n'],
     ['select add() n'],
+    ['call adds(0)'],
   ])('a race within one request is found: %s', async (sql, values) => {
     expect(await count({ reset }, adding(sql, values), { runs: 60 })).toMatch(
       /^\[violation].*committed.*no order/s,
@@ -54,14 +56,20 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
   test.each([
     ['do $$ begin insert into c values (1); commit; end $$', true],
     ['call p()', true],
+    ['call public."Outer"()', true],
+    ['call whole()', false],
+    ["do $$ begin raise notice 'commit'; call whole(); end $$", false],
     [`begin; ${append}; commit; table c`, true],
     [`begin; ${append}; commit`, false],
-  ])('an ok says whether a commit was not a step: %s', async (sql, isNamed) => {
-    await real.query('create procedure p() language plpgsql as $$ begin commit; end $$');
+  ])('a commit that is not a step gives unknown: %s', async (sql, isUnknown) => {
+    await real.query(`create procedure p() language plpgsql as $$ begin commit; end $$;
+      create procedure "Outer"() language plpgsql as $$ begin call P(); end $$;
+      create procedure whole() language plpgsql as $$ begin /* no commit */ update c set n = n + 1; end $$`);
     const add = async () => void (await (await connect()).query(sql));
     const create = (env: Env) => env.database(url, { reset }).then(() => ({ add }));
-    const { verdict, remarks } = await check({ create, calls: { add: {} }, runs: 3 });
-    expect([verdict, /is not a step/.test(String(remarks))]).toEqual(['ok', isNamed]);
+    expect(summary(await check({ create, calls: { add: {} }, runs: 3 }))).toMatch(
+      isUnknown ? /^\[unknown].*commits before its end/ : /^\[ok]/,
+    );
   });
 
   test.each([
@@ -251,6 +259,24 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     const scenario = [1, 2, 3].map(() => [{ type: 'act' as const }]);
     expect(summary(await checkConcurrent({ ...slow, scenario }))).toMatch(
       /^\[unknown].*more than \d schedules.*stopped after 30 s/,
+    );
+  });
+
+  test.each([
+    ['max(id)', /^\[violation].*item_cart_fkey/s],
+    ["max(currval('cart_id_seq'))", /^\[ok]/],
+  ])("'serial' compares the row that a generated id refers to: %s", async (id, verdict) => {
+    await real.query(
+      'create table cart (id serial primary key, owner int); create table item (cart int references cart, owner int)',
+    );
+    const open = () => async (owner?: number) => {
+      const client = await connect();
+      await client.query('insert into cart (owner) values ($1)', [owner]);
+      await client.query(`insert into item select ${id}, $1 from cart`, [owner]);
+    };
+    const more: object = { object: 'serial', calls: { add: { owner: unique } } };
+    expect(await count({ reset: 'delete from item; delete from cart' }, open, more)).toMatch(
+      verdict,
     );
   });
 

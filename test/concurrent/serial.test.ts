@@ -61,6 +61,33 @@ test('a generated id may have any value, but calls must agree on it', async () =
   expect(await serial(open(true))).toBe('[ok]');
 });
 
+test.each<[string, (old?: string) => string]>([
+  ['a text with times', (old = '') => `${old}${new Date().toISOString()} ${randomUUID()} paid; `],
+  ['an expiry', (old) => `${Number(old ?? Date.now()) + 3_600_000}`],
+])('a lost update of %s is found', async (_, next) => {
+  const open = (isFixed: boolean) => (env: Env) => {
+    let value: string | undefined;
+    return async () => {
+      await sleep(10 * Math.random());
+      const found = value;
+      await env.work().then(() => sleep(20));
+      value = next(isFixed ? value : found);
+      return value;
+    };
+  };
+  expect(await serial(open(false))).toMatch(/^\[violation].*No serial order/s);
+  expect(await serial(open(true))).toBe('[ok]');
+});
+
+test.each<[string, () => unknown]>([
+  ['jitter', () => Date.now() + Math.floor(15_000 * Math.random())],
+  ['rare jitter', () => Date.now() + (Math.random() < 0.1 ? 60_000 : 0)],
+  ['rounding', () => 60 * Math.ceil(Date.now() / 60_000)],
+  ['a random word', () => `${Date.now()}-${Math.random().toString(36)}`],
+])('a time with %s is no violation', async (_, draw) => {
+  expect(await serial((env) => () => env.work().then(draw))).toBe('[ok]');
+});
+
 test('a result that depends on time is compared at its time', async () => {
   const create = (env: Env) => {
     const end = Date.now() + 60_000;

@@ -85,11 +85,9 @@ export class Bridge {
         named: named.add(database),
         hasFirstSteps,
         dividesCommits,
-        remark(text) {
-          if (!recording.remarks.includes(text)) recording.remarks.push(text);
-        },
-        doubt(text) {
-          const advice = recording.hasDelayed ? ' Set earlyTimersMax: 0.' : '';
+        hasOtherSessions: () => this.#links.size > 1,
+        doubt(text, isTimeout) {
+          const advice = isTimeout && recording.hasDelayed ? ' Set earlyTimersMax: 0.' : '';
           recording.doubt ??= unknown('not simulated', text + advice);
         },
       });

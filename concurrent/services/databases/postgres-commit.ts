@@ -3,7 +3,7 @@
  * The server commits an implicit transaction at Sync, so it gets a Flush first. The client receives the same bytes as without this.
  */
 import { bodyOf, encode, extendedQuery, flush, sync, typeOf } from './postgres-messages.ts';
-import { statementsOf, type Token } from './sql-text.ts';
+import { statementsOf, type Token, unquoted } from './sql-text.ts';
 
 export interface Halves {
   readonly first: readonly Buffer[];
@@ -29,15 +29,42 @@ function mayWrite(tokens: readonly Token[]): boolean {
   );
 }
 
+/** The sources of the procedures that have this name. */
+export type Procedures = (name: string) => Promise<readonly string[]>;
+
+/** Whether this code, or a block or procedure that it runs, has a COMMIT. `seen` ends recursion. */
+async function hasCommit(
+  tokens: readonly Token[],
+  procedures: Procedures,
+  seen: Set<string>,
+): Promise<boolean> {
+  const bodies: string[] = [];
+  for (const [at, { word }] of tokens.entries()) {
+    if (/^(spi_)?commit$/.test(word) && tokens[at - 1]?.word !== 'on') return true;
+    if (word === 'do')
+      for (const { text } of tokens.slice(at + 1, at + 4)) bodies.push(unquoted(text)?.code ?? '');
+    const callee =
+      word === 'call' && tokens.find((_, index) => index > at && tokens[index + 1]?.word === '(');
+    if (!callee || seen.has(callee.text)) continue;
+    seen.add(callee.text);
+    bodies.push(...(await procedures(callee.text)));
+  }
+  for (const body of bodies)
+    if (await hasCommit(statementsOf(body).flat(), procedures, seen)) return true;
+  return false;
+}
+
 /** Whether a request may write and commit before its end, which no other statement can come between. */
-export function mayCommitWithin(sql: string): boolean {
-  if (!/\b(call|commit|end)\b/i.test(sql)) return false;
-  return statementsOf(sql).some((tokens, at, all) => {
+export async function mayCommitWithin(sql: string, procedures: Procedures): Promise<boolean> {
+  if (!/\b(call|commit|spi_commit|end)\b/i.test(sql)) return false;
+  const statements = statementsOf(sql);
+  for (const [at, tokens] of statements.entries()) {
     const { word } = tokens[0]!;
-    if (word === 'do') return tokens.some((token) => /\bcommit\b/.test(token.word));
-    const isInner = /^(commit|end)$/.test(word) && at < all.length - 1;
-    return word === 'call' || (isInner && all.slice(0, at).some(mayWrite));
-  });
+    if (/^(do|call)$/.test(word) && (await hasCommit(tokens, procedures, new Set()))) return true;
+    const isInner = /^(commit|end)$/.test(word) && at < statements.length - 1;
+    if (isInner && statements.some(mayWrite)) return true;
+  }
+  return false;
 }
 
 const without = (types: string, messages: readonly Buffer[]): readonly Buffer[] =>

@@ -4,7 +4,7 @@
  */
 import type { Address } from '../network.ts';
 import type { PostgresClock } from './postgres-clock.ts';
-import { type Halves, halvesOf, mayCommitWithin } from './postgres-commit.ts';
+import { type Halves, halvesOf, mayCommitWithin, type Procedures } from './postgres-commit.ts';
 import {
   encode,
   extendedQuery,
@@ -21,6 +21,7 @@ import { shortened } from './sql-text.ts';
 
 export interface Settings {
   readonly clock: PostgresClock;
+  readonly procedures: Procedures;
   /** The salted passwords of the check. */
   readonly keys: Map<string, Buffer>;
   /** The user of the test's URL, if it is a superuser. */
@@ -170,6 +171,7 @@ export class PostgresSession extends Session {
     if (unit !== undefined && this.#idleMillis >= Number(amount) * unitMillis[unit]!)
       this.#run.doubt(
         `A transaction was idle for ${this.#idleMillis} ms. In real time, its ${idleTimeout} of ${setting} would have ended it.`,
+        true,
       );
   }
 
@@ -197,10 +199,7 @@ export class PostgresSession extends Session {
     const whole = given.map((message) => withSql(message, (sql) => clock.rewrite(sql)));
     // A client may prepare a statement and flush, before it executes it.
     const mayDivide = this.#status === 'I' && this.#run.dividesCommits();
-    if (mayDivide && statements.some(({ sql }) => mayCommitWithin(sql)))
-      this.#run.remark(
-        'A commit inside a procedure, a DO block or a list of statements is not a step, so races before it were not searched.',
-      );
+    if (mayDivide) await this.#checkCommits(statements);
     const halves = mayDivide
       ? halvesOf(
           whole,
@@ -218,6 +217,16 @@ export class PostgresSession extends Session {
     this.result = '';
     this.send(last[0] === 0 ? this.#startup(last) : Buffer.concat([...time, ...batch]));
     if (this.#isFlushed) this.complete();
+  }
+
+  async #checkCommits(statements: readonly Statement[]): Promise<void> {
+    if (!this.#run.hasOtherSessions()) return;
+    for (const { sql, values } of statements)
+      if (await mayCommitWithin(sql, this.#settings.procedures))
+        this.#run.doubt(
+          `${shortened(sql, values)} commits before its end, where Lockstep cannot run another connection's statement. ` +
+            'Send each transaction as a request of its own, and leave the commit to the caller of a procedure.',
+        );
   }
 
   /** The messages that set the session's time, and ask for its idle timeout. SET and SHOW take no snapshot, so the client may still choose an isolation level. */

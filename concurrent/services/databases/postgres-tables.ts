@@ -27,6 +27,15 @@ const tablesQuery = `select c.oid::regclass::text as name,
     and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e')
   order by 1`;
 
+/** For each foreign key: SQL that adds the row to which the row `t` refers. A generated id cannot be compared, but that row can. */
+const referencesQuery = `select conrelid::regclass::text as name,
+    format(' || jsonb_build_object(%L, (select to_jsonb(r.*) from %s r where %s limit 1))',
+      conname, confrelid::regclass, string_agg(format('r.%I = t.%I', r.attname, t.attname), ' and ')) as sql
+  from pg_constraint, unnest(conkey, confkey) k (own, other), pg_attribute t, pg_attribute r
+  where contype = 'f' and (t.attrelid, t.attnum, r.attrelid, r.attnum) = (conrelid, own, confrelid, other)
+    and has_table_privilege(confrelid, 'select') and t.attcollation = r.attcollation
+  group by conrelid, conname, confrelid`;
+
 export async function countRows(admin: Client): Promise<number> {
   let total = 0;
   for (const { name, isReadable, estimate } of (await admin.query<Table>(tablesQuery)).rows) {
@@ -53,8 +62,11 @@ export async function readTables(admin: Client): Promise<Tables> {
     throw new Refusal(
       `'serial' compares all rows, but the user may not read those of ${hidden.name}.`,
     );
+  const references = (await admin.query({ name: 'references', text: referencesQuery })).rows;
+  const referred = (table: string): string =>
+    references.map(({ name, sql }) => (name === table ? sql : '')).join('');
   const queries = tables.map(
-    ({ name }) => `select to_jsonb(t.*)::text as json from only ${name} t`,
+    ({ name }) => `select (to_jsonb(t.*)${referred(name)})::text as json from only ${name} t`,
   );
   const results = [await admin.query(queries.join(';'))].flat();
   return Object.fromEntries(

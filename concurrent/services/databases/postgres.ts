@@ -65,6 +65,9 @@ async function areBlocked(
 const settingsQuery = `select usename as "superuser" from pg_user where usename = current_user and usesuper;
   select name from pg_settings where name ~ '^(lock|statement|transaction|idle_in_transaction_session)_timeout$' and setting <> '0'`;
 
+/** A name that is not valid must reach the server, which refuses it. So this only ignores quotes and case. */
+const proceduresQuery = `select prosrc from pg_proc where prokind = 'p' and lower(translate(proname, '"', '')) = lower(translate($1, '"', '')::name)`;
+
 /** The type of another user's connection is hidden. */
 const connectionsQuery = `select client_port from pg_stat_activity where datname = current_database() and usesysid is not null
   and coalesce(backend_type, 'client backend') = 'client backend'`;
@@ -78,6 +81,8 @@ export function openPostgres(url: string): Server {
   const clock = new PostgresClock(admin);
   const settings: Settings = {
     clock,
+    procedures: async (name) =>
+      (await admin.query(proceduresQuery, [name])).rows.map(({ prosrc }) => prosrc),
     keys: new Map(),
     superuser: undefined,
     realTimeout: undefined,

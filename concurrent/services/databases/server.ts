@@ -28,10 +28,10 @@ export interface RunContext {
   readonly hasFirstSteps: boolean;
   /** Whether the commit of a request that starts now is a step of its own. */
   dividesCommits(): boolean;
-  /** Says what an `ok` does not cover. */
-  remark(text: string): void;
-  /** Reports a timeout that would have fired. The search continues, and cannot end in `ok`. */
-  doubt(text: string): void;
+  /** Whether the code has more than one connection to the database. */
+  hasOtherSessions(): boolean;
+  /** Reports something that the run leaves out, such as a timeout that would have fired. The search continues, and cannot end in `ok`. */
+  doubt(text: string, isTimeout?: boolean): void;
 }
 
 /** A request that is not forwarded. The verdict is `unknown`, with this message. */

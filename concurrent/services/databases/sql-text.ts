@@ -46,6 +46,17 @@ export function statementsOf(sql: string): readonly (readonly Token[])[] {
   return statements.filter(({ length }) => length > 0);
 }
 
+/** The parts of a token that is a string. Of its escapes, only those of quotes are resolved. */
+export function unquoted(
+  text: string,
+): { prefix: string; quote: string; code: string } | undefined {
+  const [, prefix = '', quote = '', code] = /^(e?)('|\$[^$]*\$)(.*)\2$/is.exec(text) ?? [];
+  if (code === undefined) return undefined;
+  if (quote !== "'") return { prefix, quote, code };
+  const plain = code.replace(prefix ? /''|\\./gs : /''/g, (pair) => (pair[1] === "'" ? "'" : pair));
+  return { prefix, quote, code: plain };
+}
+
 const [briefLength, lengthMax] = [60, 120];
 
 /** What a long statement loses, in this order. Values and conditions stay. */

@@ -1,5 +1,5 @@
 /** Rewrites SQL so that it reads the virtual clock, and back. `now()` becomes `lockstep_clock.now()`, so a result keeps its column name. */
-import { statementsOf, type Token } from './sql-text.ts';
+import { statementsOf, type Token, unquoted } from './sql-text.ts';
 
 export const schema = 'lockstep_clock';
 
@@ -94,11 +94,11 @@ export function onVirtualClock(
 }
 
 function withinQuotes(text: string, rewrite: (code: string) => string): string {
-  const [, prefix, quote, code] = /^(e?)('|\$[^$]*\$)(.*)\2$/is.exec(text) ?? [];
+  const { prefix, quote, code } = unquoted(text) ?? {};
   if (code === undefined) return text;
-  if (quote !== "'") return quote + rewrite(code) + quote;
-  const plain = code.replace(prefix ? /''|\\./gs : /''/g, (pair) => (pair[1] === "'" ? "'" : pair));
-  return `${prefix}'${rewrite(plain).replaceAll("'", "''")}'`;
+  return quote === "'"
+    ? `${prefix}'${rewrite(code).replaceAll("'", "''")}'`
+    : quote + rewrite(code) + quote;
 }
 
 /** The reverse, also for a definition as the server prints it. */

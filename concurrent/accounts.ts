@@ -64,6 +64,10 @@ export class Accounts {
     return this.#faults.has(name) && !this.#counts.has(name);
   }
 
+  get owesFaults(): boolean {
+    return [...this.#faults.keys()].some((name) => !this.#counts.has(name));
+  }
+
   get counts(): Readonly<Record<string, number>> {
     return Object.fromEntries([...this.#declared().map(([name]) => [name, 0]), ...this.#counts]);
   }

@@ -65,7 +65,7 @@ const testRules: Readonly<Record<keyof Test, Rule>> = {
   stepsMax: atLeast(100),
   timeoutMillis: atLeast(1),
   microtasks: aBoolean,
-  strategy: oneOf('ranks', 'uniform'),
+  strategy: oneOf('ranks', 'uniform', 'guided'),
   shrink: aBoolean,
   replay: ['a token', isString],
 };

@@ -1,14 +1,17 @@
-/** `lockstep fuzz`: searches on all cores for a failing run of a protocol, and reports it as replay does. */
+/** `lockstep fuzz`: searches on all cores for a failing run of a protocol, or of a test of async code. */
 
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import type { FuzzResult } from '../harness/conformance/api.ts';
-import { exitCodeOf } from './command/exit-codes.ts';
+import { CommandError } from './command/command-error.ts';
+import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
 import { bracket, plain, plural, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { locateTest } from './fuzz/async-test.ts';
 import { openCorpusFolder } from './fuzz/corpus-folder.ts';
 import { fuzzLines } from './fuzz/fuzz-report.ts';
 import { FuzzWorkers } from './fuzz/fuzz-workers.ts';
+import { fuzzTest } from './fuzz/test-workers.ts';
 import { locateModel } from './models/located-model.ts';
 import {
   briefLines,
@@ -32,6 +35,21 @@ const defaultSeconds = 60;
 export async function fuzz(name: string, options: FuzzCommandOptions): Promise<number> {
   const { events, seed = randomInt(2 ** 31), jobs = availableParallelism(), json } = options;
   const { seconds = events === undefined ? defaultSeconds : undefined } = options;
+  const test = await locateTest(name);
+  if (test !== undefined) {
+    const { corpus, shrinkSeconds, shrink = true } = options;
+    refuseAny(name, {
+      '--events': events,
+      '--corpus': corpus,
+      '--shrink-seconds': shrinkSeconds,
+      scenario: test.scenario,
+    });
+    return fuzzTest(
+      name,
+      { seed, seconds: seconds as number, shrink, jobs: test.replay === undefined ? jobs : 1 },
+      json,
+    );
+  }
   const model = await locateModel(name);
   const folder =
     options.corpus === undefined ? undefined : openCorpusFolder(options.corpus, model.name);
@@ -57,6 +75,15 @@ export async function fuzz(name: string, options: FuzzCommandOptions): Promise<n
   });
   if (again !== undefined) print(again);
   return exitCode;
+}
+
+function refuseAny(name: string, options: Readonly<Record<string, unknown>>): void {
+  const given = Object.keys(options).find((key) => options[key] !== undefined);
+  if (given !== undefined)
+    throw new CommandError(
+      exitCodes.usage,
+      `${name} is a test of async code, for which fuzz does not support ${given}`,
+    );
 }
 
 function resultLines(result: FuzzResult, { details }: FailureFlags): readonly string[] {

@@ -6,7 +6,7 @@ import type { AnyObject } from '../../harness/consistency/linearizability/steps.
 import { locateModule, readSource } from '../../harness/files.ts';
 import { loadFor } from '../../harness/project-paths.ts';
 import { isRandom } from '../../harness/tla/compile/analysis.ts';
-import type { LoadedSpec } from '../../harness/tla/engine.ts';
+import { type LoadedSpec, loadSpec } from '../../harness/tla/engine.ts';
 import type { Spec, State } from '../../harness/tla/spec.ts';
 import { toPlain } from '../../harness/tla/values/convert.ts';
 import { show } from '../../harness/tla/values/print.ts';
@@ -45,18 +45,20 @@ export async function openTraceChecker({
   observe,
   ...limits
 }: NonNullable<Test['spec']>): Promise<TraceChecker> {
-  const spec = await openSpec(file);
+  const given = (await openSpec(file)) as LoadedSpec;
+  const spec =
+    given.undecided.length === 0 ? given : loadSpec({ ...given.files, entersForAll: true });
   const problem = falseAssumption(spec);
   if (problem !== undefined) throw new TypeError(`spec: ${problem}`);
-  const { init, next } = (spec as LoadedSpec).specification;
+  const { init, next } = spec.specification;
   const isSampled = [init, next].some((expr) => expr !== undefined && isRandom(expr));
   const header = { trace: 'lockstep', version: 1, ...limits } as const;
-  const observations = observe && new ObservationChecker(spec as LoadedSpec, header);
+  const observations = observe && new ObservationChecker(spec, header);
   const checkActions = actionChecker(spec, JSON.stringify(header));
   return (recording) => {
     if (spec.undecided.length > 0)
       recording.remarks.push(
-        `Not checked: ${spec.undecided.join(', ')} of ${spec.module}. A checked PROPERTY has the form []P or [][A]_v, with any quantifier inside.`,
+        `Not checked: ${spec.undecided.join(', ')} of ${spec.module}. A checked PROPERTY has the form []P or [][A]_v, alone or under \\A.`,
       );
     const found = observations ? observations.check(recording) : checkActions(recording);
     if (!isSampled || found?.verdict !== 'violation') return found;

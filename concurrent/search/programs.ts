@@ -88,8 +88,12 @@ export function simplerValues(test: Test, { type, args }: Call, name: string): I
     .take(20);
 }
 
-/** An endless stream of random programs. The origin of an argument is the seed of its batch and its position. */
-export function* randomPrograms(test: Test, random: () => number): Generator<Program, never> {
+/** An endless stream of random programs. The origin of an argument is the seed of its batch and its position. `isFull`: each has the most clients and calls. */
+export function* randomPrograms(
+  test: Test,
+  random: () => number,
+  isFull = false,
+): Generator<Program, never> {
   const { clients: clientsMax = 3, callsMax = test.object === 'serial' ? 2 : 3 } = test;
   const methods = Object.entries(test.calls ?? {}).map(([type, args]) => ({
     type,
@@ -123,9 +127,9 @@ export function* randomPrograms(test: Test, random: () => number): Generator<Pro
       }
       return { id: ++id, type, args };
     };
-    const length = between(Math.min(2, clientsMax), clientsMax);
+    const length = isFull ? clientsMax : between(Math.min(2, clientsMax), clientsMax);
     const clients = Array.from({ length }, () =>
-      Array.from({ length: between(1, callsMax) }, call),
+      Array.from({ length: isFull ? callsMax : between(1, callsMax) }, call),
     );
     const seed = between(0, 999_999);
     yield { clients, seed, hasTicks: seed % 3 === 0 };

@@ -10,7 +10,7 @@ import type { Recording } from '../run/recording.ts';
 import { planChooser, randomChooser } from './choosers.ts';
 import { simplerValues } from './programs.ts';
 import { isJson } from './token.ts';
-import { type Attempt, planOf, type Trial } from './trial.ts';
+import { type Attempt, isSameViolation, planOf, type Trial } from './trial.ts';
 
 const runsMax = 3000;
 const stepsMax = 100_000;
@@ -60,9 +60,7 @@ export async function shrink(test: Test, first: Trial, attempt: Attempt): Promis
       if (runs++ >= runsMax || steps >= stepsMax || performance.now() > deadline) return best;
       const trial = await attempt(program, chooser);
       steps += trial.recording.steps.length * trial.recording.stepCost;
-      const { verdict, kind, origin } = trial.finding ?? {};
-      if (verdict !== 'violation' || kind !== first.finding?.kind) continue;
-      if (origin !== first.finding?.origin) continue;
+      if (!isSameViolation(trial, first)) continue;
       if (compare(trial, best) >= (isSimpler ? 1 : 0)) continue;
       best = trial;
       continue search;
@@ -132,7 +130,11 @@ function* smallerRuns(test: Test, program: Program, recording: Recording): Gener
   }
 }
 
-function withoutCalls({ scenario }: Test, program: Program, removed: readonly number[]): Program {
+export function withoutCalls(
+  { scenario }: Test,
+  program: Program,
+  removed: readonly number[],
+): Program {
   const clients = program.clients.map((calls) => calls.filter(({ id }) => !removed.includes(id)));
   return {
     ...program,

@@ -40,18 +40,18 @@ function storeStep({ label, fault, gap }: Step): string {
   return `${label}${fault === undefined ? '' : `!${allFaults.indexOf(fault)}`}${gap === undefined ? '' : `+${gap}`}`;
 }
 
-/** Version 2 differs only for hosts and databases. */
+/** Version 2 differs only for hosts and databases. Version 3 is a guided run. */
 export function toToken(
-  { clients, seed, hasTicks, hasFirstSteps }: Program,
+  { clients, seed, hasTicks, hasFirstSteps, isGuided }: Program,
   recording: Recording,
 ): string {
-  const version = recording.stepCost > 1 && !hasFirstSteps ? 2 : 1;
+  const version = isGuided ? 3 : recording.stepCost > 1 && !hasFirstSteps ? 2 : 1;
   const stored = [
     version,
     seed,
     clients.map((calls) => calls.map(storeCall)),
     planOf(recording).map(storeStep).join(''),
-    ...(version === 2 && hasTicks ? [true] : []),
+    ...(version >= 2 && hasTicks ? [true] : []),
   ];
   // Builds of zlib find different repetitions. Without that search, a run has the same token in each.
   const options = { strategy: constants.Z_HUFFMAN_ONLY };
@@ -88,7 +88,7 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
       string,
       boolean?,
     ] = JSON.parse(text);
-    if (given !== 1 && given !== 2) throw new Error('it has another version');
+    if (![1, 2, 3].includes(given)) throw new Error('it has another version');
     const plan = [...steps.matchAll(/([a-z][\d.]*)(?:!(\d))?(?:\+(\d))?/g)].map(
       ([, label = '', fault, gap]) => ({
         label,
@@ -101,6 +101,7 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
         seed,
         hasTicks,
         hasFirstSteps: given === 1,
+        isGuided: given === 3,
         clients: clients.map((calls) => calls.map((call) => readCall(test, call))),
       },
       plan,

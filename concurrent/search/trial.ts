@@ -18,6 +18,14 @@ export function planOf({ steps, decisive }: Recording): readonly Step[] {
   return steps.slice(0, decisive);
 }
 
+export function isSameViolation({ finding }: Trial, { finding: first }: Trial): boolean {
+  return (
+    finding?.verdict === 'violation' &&
+    finding.kind === first?.kind &&
+    finding.origin === first.origin
+  );
+}
+
 /** Everything that two runs of the same calls and plan must agree on. */
 export function fingerprint({
   recording: { steps, history, hasGeneratedResults },

@@ -1,4 +1,5 @@
 /** A TCP connection: two ordered streams of packets. Each packet arrives in a step of its own, and waits during a cut, or a pause of its receiver. */
+import type { Route } from '../run/events.ts';
 import { type Bound, socketDisk } from './addresses.ts';
 import type { Address, Network } from './network.ts';
 import type { Machine, Origin, World } from './world.ts';
@@ -172,11 +173,11 @@ export class Connection {
 
   /**
    * The kernel closes the sockets of a dead process. It resets one with unread data, which any packet in flight may be. The end may
-   * overtake the process's last packets, which stands for a crash just before it wrote them.
+   * overtake the process's last packets, which stands for a crash just before it wrote them. In a guided run those may be long past.
    */
   crash(side: Side): void {
     const { inFlight } = this.#flows[opposite[side]];
-    const { hasFirstSteps } = this.#world.parts.program;
+    const { hasFirstSteps, isGuided } = this.#world.parts.program;
     this.hasCrashed = true;
     // What a process wrote before its own exit is still sent.
     if (this.ends[side]!.owner.process.exit) return this.close(side);
@@ -187,7 +188,7 @@ export class Connection {
     };
     this.#finished.add(side);
     if (!hasFirstSteps && !this.#isBroken)
-      this.#enqueue([], { from: this.ends[side]!.owner, arrive });
+      this.#enqueue(isGuided ? this.#queues[side] : [], { from: this.ends[side]!.owner, arrive });
     if (hasFirstSteps || inFlight > 0 || this.ends.server === undefined) this.break();
   }
 
@@ -274,6 +275,17 @@ export class Connection {
         packet.arrive();
       },
       this.isInstant,
+      this.#world.parts.program.isGuided ? this.#routeOf(queue) : undefined,
     );
+  }
+
+  #routeOf(queue: readonly Packet[]): Route {
+    const { column = -1 } = this.origin;
+    const [client, server] = [
+      this.#world.endOf(this.client, column),
+      this.#world.endOf(this.server, -1),
+    ];
+    const [source, dest] = queue === this.#queues.client ? [client, server] : [server, client];
+    return { source, dest, bytes: queue[0]!.data?.chunks[0], isDatagram: false };
   }
 }

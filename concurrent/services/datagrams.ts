@@ -140,7 +140,7 @@ class Handle {
     const { recording, scheduler } = this.#world.parts;
     const ends = [machine, this.#network.route(machine, address)] as const;
     this.#faults.inFlight.add(ends);
-    this.#world.step(from, () => {
+    const arrive = (): void => {
       this.#faults.inFlight.delete(ends);
       const target = this.#network.route(machine, address);
       if (this.#network.isCut(machine, target)) return void scheduler.delays++;
@@ -157,7 +157,10 @@ class Handle {
       if (fault === 'loss') return void scheduler.delays++;
       if (fault === 'duplication') this.#transmit(bytes, from, address);
       receive(bytes, from, addressInfo(seenAddress(machine, target, address.host), this.#port));
-    });
+    };
+    const source = this.#world.endOf(machine, this.#port);
+    const dest = this.#world.endOf(ends[1], Number(address.port.slice('udp '.length)));
+    this.#world.step(from, arrive, false, { source, dest, bytes, isDatagram: true });
   }
 
   close(): void {

@@ -78,18 +78,24 @@ export class Faults {
 
   /** The faults that would have an effect now. */
   events(): readonly Event[] {
-    return this.targets.flatMap((target, at) =>
-      target.faults.flatMap((fault) => {
+    const events: Event[] = [];
+    for (const [at, target] of this.targets.entries())
+      for (const fault of target.faults) {
         const label = `f${at}.${allHostFaults.indexOf(fault)}`;
-        if (fault !== 'one link cut')
-          return this.#isPossible(target, fault) ? this.#faultEvent(target, fault, label) : [];
-        return this.#network.machines.flatMap((peer, index) =>
-          peer === target.machine || this.#network.isCut(target.machine, peer)
-            ? []
-            : this.#faultEvent(target, fault, `${label}.${index}`, peer),
-        );
-      }),
-    );
+        if (fault === 'one link cut') events.push(...this.#linkCuts(target, label));
+        else if (this.#isPossible(target, fault))
+          events.push(this.#faultEvent(target, fault, label));
+      }
+    return events;
+  }
+
+  #linkCuts(target: Target, label: string): readonly Event[] {
+    const { machines } = this.#network;
+    return machines
+      .filter((peer) => peer !== target.machine && !this.#network.isCut(target.machine, peer))
+      .map((peer) =>
+        this.#faultEvent(target, 'one link cut', `${label}.${machines.indexOf(peer)}`, peer),
+      );
   }
 
   /** Whether the error is what a fault or a delay of this run looks like to the code. */
@@ -248,7 +254,7 @@ export class Faults {
       for (const struck of this.inject(target, fault, { peer, isScheduled: true }))
         this.#offerRecovery(struck);
     });
-    return { ...event, target: target.machine.name, hostFault: fault };
+    return Object.assign(event, { target: target.machine.name, hostFault: fault });
   }
 
   /** A power loss stops every host of the disk. */

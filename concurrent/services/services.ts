@@ -87,6 +87,8 @@ export class Services implements Simulation {
     this.#allowsDelays = test.earlyTimersMax !== 0;
     this.#shared.hasUndici ||= divertUndici(parts.control, () => this.#shared.current?.world);
     parts.scheduler.faults = () => this.faults.events();
+    parts.scheduler.apps = () =>
+      new Map(this.faults.targets.map(({ machine, host }) => [machine.name, host?.app]));
     parts.scheduler.isHoldingPackets = () => this.network.isHolding;
     parts.scheduler.continueStep = () => endIdleProgram(this);
     parts.scheduler.hasOutage = () => this.faults.hasOutage;
@@ -130,6 +132,7 @@ export class Services implements Simulation {
     };
     this.faults.add(target);
     this.#disks.set(host, disk);
+    this.world.parts.recording.hasPeers = this.#disks.size > 1;
     await processes.start();
     return host;
   }

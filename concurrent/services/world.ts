@@ -4,6 +4,7 @@ import { EventEmitter } from 'node:events';
 import type { Life, Owner } from '../control/control.ts';
 import { sourceLine, stackFrames } from '../control/source-line.ts';
 import { type Finding, unknown } from '../finding.ts';
+import type { Route } from '../run/events.ts';
 import type { Requests, RunParts } from '../run/requests.ts';
 import type { Disk } from './disk.ts';
 
@@ -122,14 +123,19 @@ export class World {
   }
 
   /** Offers a step to the scheduler, and returns a function that withdraws it. The body gets a turn of its own, outside of any process. */
-  step(owner: Owner, body: () => void, isInstant = false): () => void {
+  step(owner: Owner, body: () => void, isInstant = false, route?: Route): () => void {
     const { control, scheduler } = this.parts;
     const fire = (): void => control.inTurn(body);
     if (isInstant) scheduler.instants.push(fire);
-    else scheduler.offer('effect', `e${this.requests.nextId(owner)}`, fire);
+    else scheduler.offer('effect', `e${this.requests.nextId(owner)}`, fire, { route });
     return () => {
       scheduler.pending = scheduler.pending.filter((event) => event.fire !== fire);
     };
+  }
+
+  /** An end of a route. The clients share the test's machine, so a number tells them apart. */
+  endOf(machine: Machine | undefined, client: number): Route['source'] {
+    return machine === undefined || machine === this.test.machine ? client : machine.name;
   }
 
   /** Adds a row: in the column of the host, with the client that it works for, or else in the column of the client. */

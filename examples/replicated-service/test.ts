@@ -44,6 +44,7 @@ function observe({ hosts, clients }: Cluster): Record<string, unknown> {
 export const replicationTest = (Server = Replica): Options<Cluster> => ({
   create: (env) => create(env, Server),
   calls: { get: { key, client }, append: { key, value: unique.map((n) => `${n},`), client } },
+  finalCalls: [{ type: 'get', key: 'x', client: 'c1' }],
   object: kv,
   spec: {
     file: new URL('Replication.tla', import.meta.url).href,
@@ -54,8 +55,13 @@ export const replicationTest = (Server = Replica): Options<Cluster> => ({
   },
   downMax: 1,
   isRecovering,
+  strategy: 'guided',
+  recoveryMillis: 3000,
   runs: 300,
   callsMax: 5,
   faultsMax: 8,
   earlyTimersMax: 30,
 });
+
+/** For `lockstep fuzz`. */
+export const test = replicationTest();

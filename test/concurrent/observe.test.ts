@@ -95,11 +95,20 @@ test.each([[{}], [{ left: 2 }], [undefined]])('a constant %j is vacuous', async 
 
 test('an ok names liveness, hidden variables and the actions that no run took', async () => {
   expect((await counting([1])).remarks).toEqual([
-    'Not checked: PROPERTY LargeProp of Stride. A checked PROPERTY has the form []P or [][A]_v, with any quantifier inside.',
+    'Not checked: PROPERTY LargeProp of Stride. A checked PROPERTY has the form []P or [][A]_v, alone or under \\A.',
     'The state was observed only when the code yielded to the event loop.',
     'Not observed, but inferred: stride of Stride.',
     'No run was seen to take Add.',
   ]);
+});
+
+test('a property under \\A over a constant set is checked, and other quantified ones are named', async () => {
+  const spec = { file: specFile('Quantified'), ...single };
+  expect(summary(await counting([1, 6], spec))).toMatch(/^\[violation].*StepsProp/s);
+  expect(summary(await counting([1, 8], spec))).toMatch(/^\[violation].*ValuesProp/s);
+  expect((await counting([1, 3], spec)).remarks?.[0]).toContain(
+    'Not checked: PROPERTY ValuesProp, PROPERTY SomeProp, PROPERTY FirstProp of',
+  );
 });
 
 function nested(counter: Counter): void {

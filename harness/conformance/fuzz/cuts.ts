@@ -1,6 +1,6 @@
 /** Cuts hold messages back. A message may be late on any link, so a cut needs no fault of the scope. */
 import type { Envelope, NodeId, Protocol } from '../../../impl/protocol.ts';
-import type { Random } from '../run/random.ts';
+import { type Random, remembered } from '../run/random.ts';
 import type { Mix } from './mix.ts';
 import { heldShares, odds } from './odds.ts';
 
@@ -41,7 +41,7 @@ export function drawCut(
     // Each type of message misses another server, so that each round of an operation meets another quorum.
     () => {
       const missed = remembered(
-        ({ type }) => type,
+        ({ type }: Envelope) => type,
         () => pick(servers),
       );
       return (message) => message.dest === missed(message);
@@ -53,17 +53,4 @@ export function drawCut(
   const type = chance(odds.stopAtSameRound) ? types[Math.floor(round * types.length)] : pick(types);
   const reached = chance(odds.reachOneServer) ? pick(servers) : undefined;
   return (message) => (message.type === type ? message.dest !== reached : cut(message));
-}
-
-/** Draws once for each key. */
-function remembered<T>(
-  keyOf: (message: Envelope) => unknown,
-  draw: (message: Envelope) => T,
-): (message: Envelope) => T {
-  const drawn = new Map<unknown, T>();
-  return (message) => {
-    const key = keyOf(message);
-    if (!drawn.has(key)) drawn.set(key, draw(message));
-    return drawn.get(key) as T;
-  };
 }

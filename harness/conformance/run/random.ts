@@ -38,3 +38,16 @@ export function createRandom(seed: number): Random {
         .map(({ item }) => item),
   };
 }
+
+/** Draws once for each key. */
+export function remembered<Message, T>(
+  keyOf: (message: Message) => unknown,
+  draw: (message: Message) => T,
+): (message: Message) => T {
+  const drawn = new Map<unknown, T>();
+  return (message) => {
+    const key = keyOf(message);
+    if (!drawn.has(key)) drawn.set(key, draw(message));
+    return drawn.get(key) as T;
+  };
+}

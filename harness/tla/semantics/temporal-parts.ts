@@ -34,17 +34,24 @@ interface Enclosing {
   /** The enclosing LETs, including those that bind arguments, innermost first. */
   readonly lets: readonly (readonly LetDefinition[])[];
   readonly ranks: Ranks;
+  /** Puts a part back into those LETs, and into the enclosing quantifiers. */
+  whole(part: Expr): Expr;
 }
 
 /**
  * Decomposes a conjunction of temporal formulas. `looksEverywhere` also unfolds LETs and operators with arguments.
- * Without it they count as temporal as a whole, even if they have state-level conjuncts.
+ * Without it they count as temporal as a whole, even if they have state-level conjuncts. `entersForAll` reads
+ * `\A x \in S : []F` as `[](\A x \in S : F)` if S is constant. A step's `action` then has no meaning.
  */
-export function takeApart(formula: Expr, looksEverywhere = true): TemporalParts {
+export function takeApart(
+  formula: Expr,
+  looksEverywhere = true,
+  entersForAll = false,
+): TemporalParts {
   const parts: TemporalParts = { initial: [], invariants: [], steps: [], temporal: [] };
   const visit = (expr: Expr, enclosing: Enclosing): void => {
     const level = levelOf(expr, enclosing.ranks);
-    const whole = (part: Expr): Expr => inLets(part, enclosing.lets);
+    const { whole } = enclosing;
     const isClosed = !looksEverywhere && hasNamesOfItsOwn(expr);
     const inside = level <= 1 || isClosed ? undefined : enter(expr, enclosing);
     const isState = level <= 1 && (looksEverywhere || !definesHigher(expr, 3));
@@ -52,6 +59,8 @@ export function takeApart(formula: Expr, looksEverywhere = true): TemporalParts 
     else if (expr.kind === 'and') for (const item of expr.items) visit(item, enclosing);
     else if (expr.kind === 'builtin' && expr.name === '/\\')
       for (const item of expr.args) visit(item, enclosing);
+    else if (entersForAll && expr.kind === 'quantifier' && isConstantForAll(expr, enclosing))
+      visit(expr.body, { ...enclosing, whole: (body) => whole({ ...expr, body }) });
     else if (inside !== undefined) visit(inside.body, inside.enclosing);
     else if (expr.kind === 'builtin' && expr.name === '[]') {
       const [inner] = expr.args as readonly [Expr];
@@ -66,7 +75,7 @@ export function takeApart(formula: Expr, looksEverywhere = true): TemporalParts 
       else parts.temporal.push(whole(expr));
     } else parts.temporal.push(whole(expr));
   };
-  visit(formula, { lets: [], ranks: () => undefined });
+  visit(formula, { lets: [], ranks: () => undefined, whole: (part) => part });
   return parts;
 }
 
@@ -74,15 +83,22 @@ function hasNamesOfItsOwn(expr: Expr): boolean {
   return expr.kind === 'let' || (expr.kind === 'call' && expr.args.length > 0);
 }
 
-function inLets(part: Expr, lets: Enclosing['lets']): Expr {
-  return lets.reduce(
-    (body, definitions): Expr => ({ kind: 'let', definitions, body, span: part.span }),
-    part,
-  );
+function isConstantForAll(
+  { quantifier, bindings }: Extract<Expr, { kind: 'quantifier' }>,
+  { ranks }: Enclosing,
+): boolean {
+  return quantifier === '\\A' && bindings.every(({ set }) => levelOf(set, ranks) === 0);
 }
 
-function within(definitions: readonly LetDefinition[], { lets, ranks }: Enclosing): Enclosing {
-  return { lets: [definitions, ...lets], ranks: ranksInLet(definitions, ranks) };
+function within(
+  definitions: readonly LetDefinition[],
+  { lets, ranks, whole }: Enclosing,
+): Enclosing {
+  return {
+    lets: [definitions, ...lets],
+    ranks: ranksInLet(definitions, ranks),
+    whole: (body) => whole({ kind: 'let', definitions, body, span: body.span }),
+  };
 }
 
 /** Unfolds a definition, a LET or a LET name into its body and that body's context. */

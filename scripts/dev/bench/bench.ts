@@ -68,10 +68,13 @@ const asked = scriptCommand('bench', 'measure time and memory')
   )
   .option(
     '--seconds <n>',
-    'fuzz: time per bug and seed (default: 30, or none with --events); observe: 15',
+    'fuzz: time per bug and seed (default: 30, or none with --events); observe: 15, or 60 without-spec',
     positive,
   )
-  .option('--no-guided', 'fuzz: use only the random histories of replay')
+  .option(
+    '--no-guided',
+    'fuzz: use only the random histories of replay; observe: the default strategy',
+  )
   .parse();
 const names = asked.args;
 const options = asked.opts<Options>();
@@ -319,7 +322,7 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
     if (selected('concurrent')) await benchConcurrent(options.runs);
   },
   observe: async (selected) => {
-    if (selected('observe')) await benchServiceFlaws(names, seeds, options.seconds);
+    if (selected('observe')) await benchServiceFlaws(names, seeds, options);
   },
   soak: benchSoak,
   steps: async (selected) => {

@@ -1,6 +1,13 @@
-/** `npm run bench -- observe`: how soon a specification exposes the nine flaws of Viewstamped Replication in fuzz/flaws.ts, planted in examples/replicated-service. */
+/**
+ * `npm run bench -- observe`: how soon a specification exposes flaws in ordinary async code, or with `without-spec` the client history.
+ * The nine of fuzz/flaws.ts are planted in examples/replicated-service, and six in bench/services. Do not tune the search on those six.
+ */
 
-import { checkConcurrent, type Env } from '../../../concurrent/concurrent.ts';
+import { flaws as casPaxosFlaws } from '../../../bench/services/caspaxos/flaws.ts';
+import { replicationTest as casPaxosTest } from '../../../bench/services/caspaxos/test.ts';
+import { flaws as raftFlaws } from '../../../bench/services/raft/flaws.ts';
+import { replicationTest as raftTest } from '../../../bench/services/raft/test.ts';
+import { checkConcurrent, type Env, type Options } from '../../../concurrent/concurrent.ts';
 import type { Replica } from '../../../examples/replicated-service/replica.ts';
 import { replicationTest } from '../../../examples/replicated-service/test.ts';
 import { patch } from '../../../harness/conformance/model/mutant.ts';
@@ -58,32 +65,65 @@ export async function flawedReplica(flaw: ServiceFlaw): Promise<typeof Replica> 
   return (await createModuleGraph(host).load(file, patched)).Replica as typeof Replica;
 }
 
+type Test = Options<unknown>;
+
+const heldOut = [
+  ['bench/services/raft/replica.ts', raftTest, raftFlaws],
+  ['bench/services/caspaxos/replica.ts', casPaxosTest, casPaxosFlaws],
+] as const;
+
+async function replaced(path: string, from: string, to: string): Promise<never> {
+  const host = moduleHost(root);
+  const parts = host.read(path)?.split(from);
+  if (parts?.length !== 2) throw new Error(`${path} must have this text once: ${from}`);
+  return (await createModuleGraph(host).load(path, new Map([[path, parts.join(to)]])))
+    .Replica as never;
+}
+
+/** The test of each flaw, and of each correct service. */
+function allTests(): ReadonlyMap<string, () => Promise<object>> {
+  const tests = new Map<string, () => Promise<object>>([
+    ['correct-example', async () => replicationTest()],
+  ]);
+  for (const flaw of Object.keys(serviceFlaws) as ServiceFlaw[])
+    tests.set(flaw, async () => replicationTest(await flawedReplica(flaw)));
+  for (const [path, testOf, flaws] of heldOut) {
+    tests.set(`correct-${path.split('/').at(-2)}`, async () => testOf());
+    for (const [flaw, { from, to }] of Object.entries(flaws))
+      tests.set(flaw, async () => testOf(await replaced(path, from, to)));
+  }
+  return tests;
+}
+
 export async function benchServiceFlaws(
   names: readonly string[],
   seeds: readonly number[],
-  secondsMax = 15,
+  { seconds, guided }: { readonly seconds?: number; readonly guided: boolean },
 ): Promise<void> {
-  const all = Object.keys(serviceFlaws) as ServiceFlaw[];
-  const named = all.filter((flaw) => names.includes(flaw));
-  for (const seed of named.length > 0 ? [] : seeds) {
-    const { verdict, runs, story = '' } = await checkConcurrent({ ...replicationTest(), seed });
-    print(`correct, seed ${seed}: [${verdict}] after ${runs} runs ${story}`);
-    if (verdict !== 'ok') process.exitCode = 4;
-  }
+  const hasSpec = !names.includes('without-spec');
+  const all = [...allTests()];
+  const named = all.filter(([name]) => names.includes(name));
   print(`runs and processor time until the first violation, with the seeds ${seeds.join(', ')}`);
-  for (const flaw of named.length > 0 ? named : all) {
-    const flawed = await flawedReplica(flaw);
+  for (const [name, load] of named.length > 0 ? named : all) {
+    const { object, spec, strategy: _, ...rest } = (await load()) as Required<Test>;
+    const test: Test = {
+      ...rest,
+      ...(hasSpec ? { spec } : { object }),
+      ...(guided && { strategy: 'guided' }),
+    };
     const cells: string[] = [];
-    for (const seed of seeds) cells.push(await search(flawed, seed, secondsMax));
-    print(`${cells.map((cell) => cell.padStart(14)).join(' ')}  ${flaw}`);
+    for (const seed of seeds)
+      cells.push(await search({ ...test, seed }, seconds ?? (hasSpec ? 15 : 60)));
+    if (name.startsWith('correct') && !cells.every((cell) => cell.startsWith('not in')))
+      process.exitCode = 4;
+    print(`${cells.map((cell) => cell.padStart(14)).join(' ')}  ${name}`);
   }
 }
 
 const ended = new Error('the search has ended');
 
-/** The specification alone, without the history, and without confirming or shrinking. `millisMax` would count elapsed time. */
-async function search(flawed: typeof Replica, seed: number, secondsMax: number): Promise<string> {
-  const { object: _, ...test } = replicationTest(flawed);
+/** Without confirming or shrinking. `millisMax` would count elapsed time. A violation of another requirement is quoted. */
+async function search(test: Test, secondsMax: number): Promise<string> {
   const start = process.cpuUsage();
   const seconds = (): number => {
     const { user, system } = process.cpuUsage(start);
@@ -91,22 +131,23 @@ async function search(flawed: typeof Replica, seed: number, secondsMax: number):
   };
   let runs = 0;
   let outcome: string | undefined;
-  const create = (env: Env): ReturnType<typeof test.create> => {
+  const create = (env: Env): unknown => {
     if (seconds() > secondsMax) outcome ??= `not in ${runs}`;
     if (outcome !== undefined) throw ended;
     runs++;
     return test.create(env);
   };
+  const expected = test.spec ? /^(\w+ does not allow|invariant)/ : /^kv\b/;
   // The search matches each violation against this pattern as soon as it finds it.
   const knownFailures = Object.assign(/^/, {
     exec(report: string): null {
-      const isOfSpec = /^(Replication does not allow|invariant)/.test(report);
-      outcome ??= isOfSpec ? `${runs}, ${seconds().toFixed(1)} s` : report.slice(0, 40);
+      outcome ??= `${runs}, ${seconds().toFixed(1)} s${expected.test(report) ? '' : ` (${report.slice(0, 20)})`}`;
       return null;
     },
   });
   try {
-    return (await checkConcurrent({ ...test, create, knownFailures, seed, runs: 1e9 })).verdict;
+    const { verdict, story } = await checkConcurrent({ ...test, create, knownFailures, runs: 1e9 });
+    return `[${verdict}] ${story?.split('\n', 1)}`;
   } catch (error) {
     if (error !== ended) throw error;
     return outcome as string;

@@ -1,0 +1,52 @@
+/** `lockstep fuzz` of a test of async code. */
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { root } from '../../scripts/repository.ts';
+import { specFile } from '../concurrent/support.ts';
+import { OwnFolder } from './own-folder.ts';
+
+const own = new OwnFolder();
+mkdirSync(join(own.path, 'node_modules'));
+symlinkSync(join(root, 'examples'), join(own.path, 'node_modules', 'lockstep'));
+afterAll(() => own.remove());
+
+/** A shop that may sell more than it has. */
+function fuzz(more: string, ...flags: string[]) {
+  const text = `import { client } from 'lockstep/concurrent';
+    export const test = {
+      create: (env) => ({ left: 2, sold: [], async buy(buyer) {
+        if (this.left === 0) return;
+        globalThis.hasLogged ??= process.stdout.write('a line of the log\\n');
+        await env.work();
+        this.left--;
+        this.sold.push(buyer);
+      } }),
+      calls: { buy: { client } },
+      runs: 1,
+      ${more}
+    };`;
+  writeFileSync(join(own.path, 'shop.ts'), text);
+  return own.run('fuzz', 'shop.ts', '--seed', '1', '--jobs', '2', ...flags);
+}
+
+test('a violation stops all processes, and its token repeats it', async () => {
+  const spec = `spec: { file: ${JSON.stringify(specFile('Stock'))}, observe: ({ left, sold }) => ({ left, sold }) }`;
+  const found = JSON.parse((await fuzz(spec, '--seconds', '3600', '--json')).stdout);
+  expect(found).toMatchObject({ verdict: 'violation', kind: 'spec', calls: 3, exitCode: 12 });
+  expect(await fuzz(`${spec}, replay: '${found.token}'`)).toMatchObject({
+    status: 12,
+    stdout: expect.stringMatching(/1 run,.*left > 0/s),
+  });
+}, 240_000);
+
+test('a corpus is refused, and so is a server that the processes would share', async () => {
+  expect(await fuzz('', '--corpus', 'kept')).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining('does not support --corpus'),
+  });
+  expect(await fuzz("create: (env) => env.wrap('db', {}, { real: true })")).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining('add --jobs 1'),
+  });
+}, 240_000);

@@ -6,7 +6,14 @@ import { entriesFrom, sortedMap, withEntry } from '../lib/collections/sorted-map
 import { persist } from '../lib/effects.ts';
 import { asText } from '../lib/validation/shape.ts';
 import type { Step } from '../protocol.ts';
-import { type Change, idOf, type KeyEffect, type Receipt, type Transaction } from './message.ts';
+import {
+  type Change,
+  idOf,
+  type KeyEffect,
+  type Keyed,
+  type Receipt,
+  type Transaction,
+} from './message.ts';
 
 /** The deduplication entry of a key, until it expires. */
 interface Row {
@@ -15,6 +22,7 @@ interface Row {
   readonly fingerprint: string;
   /** Absent while the work is in progress. */
   readonly receipt?: Receipt;
+  readonly isRejected?: true;
 }
 
 export interface Database {
@@ -48,6 +56,16 @@ export function keyCountOf({ rows }: Database, account: string): number {
     count += 1;
   }
   return count;
+}
+
+/** The rejection of a body has a row of its own unless the key is bound to that body, so an unused key stays unused. */
+function rejectionId({ rows }: Database, { key, fingerprint }: Keyed): string {
+  if (rows.get(idOf(key))?.fingerprint === fingerprint) return idOf(key);
+  return JSON.stringify([key.account, key.name, key.until, fingerprint]);
+}
+
+export function isRejected(state: Database, request: Keyed): boolean {
+  return state.rows.get(rejectionId(state, request))?.isRejected === true;
 }
 
 /** The compacted form of all transactions before it. Expired keys are gone. */
@@ -90,6 +108,11 @@ export function change(state: Database, made: Change): Database {
       const { key, fingerprint } = made;
       const row = { account: key.account, until: key.until, fingerprint };
       return { ...state, rows: withEntry(rows, idOf(key), row) };
+    }
+    case 'rejected': {
+      const { key, fingerprint } = made;
+      const row: Row = { account: key.account, until: key.until, fingerprint, isRejected: true };
+      return { ...state, rows: withEntry(rows, rejectionId(state, made), row) };
     }
     case 'done': {
       const { key, fingerprint, receipt } = made;

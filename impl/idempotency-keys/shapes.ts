@@ -1,6 +1,6 @@
 /** The operations and inputs that idempotency-keys accepts. */
 
-import { fields, integer, name, text, variants } from '../lib/validation/shape.ts';
+import { fields, integer, name, optional, text, variants } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
 import type { NextDay } from './database.ts';
@@ -14,7 +14,7 @@ export function idempotencyKeysShapes(database: NodeId, clients: readonly NodeId
     }),
     inputs: [
       [clients, giveUp],
-      [[database], variants<NextDay>({ 'next day': {} })],
+      [[database], variants<NextDay>({ 'next day': { today: optional(integer()) } })],
     ],
   } satisfies Shapes;
 }

@@ -12,17 +12,18 @@ import {
   within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/idempotency-keys/client.ts';
-import type { Database } from '../../impl/idempotency-keys/ledger.ts';
-import type { ChargeRequest, Message } from '../../impl/idempotency-keys/message.ts';
+import type { NextDay } from '../../impl/idempotency-keys/database.ts';
+import { type Database, isRejected } from '../../impl/idempotency-keys/ledger.ts';
+import type { Charge, ChargeRequest, Message } from '../../impl/idempotency-keys/message.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { nameOf } from './mapping.ts';
-import { type Cluster, clients, prices } from './scopes.ts';
+import { type Cluster, clients, priceAt } from './scopes.ts';
 
 const { received, sent } = messageReaders<Message>();
 const isDatabase = (_: unknown, node: string): boolean => node === 'database';
 
 function requestIn(step: NodeStep): (ChargeRequest & { readonly type: string }) | undefined {
-  return received(step, 'Begin') ?? received(step, 'Apply');
+  return received(step, 'Begin') ?? received(step, 'Apply') ?? received(step, 'Reject');
 }
 
 export function keysOf({ rows }: Database, account: string): number {
@@ -37,9 +38,11 @@ function responseTo(
 ): string {
   const row = database.rows.get(nameOf(key));
   if (key.until < database.today || key.until > database.today + daysMax) return 'expired';
+  if (isRejected(database, { key, fingerprint })) return 'invalid';
   if (row !== undefined && row.fingerprint !== fingerprint) return 'refused';
   if (row?.receipt !== undefined || type === 'Apply') return 'receipt';
   if (row === undefined && keysOf(database, key.account) >= keysMax) return 'full';
+  if (type === 'Reject') return 'invalid';
   return database.leased.has(nameOf(key)) ? 'busy' : 'Work';
 }
 
@@ -72,7 +75,7 @@ function stepPropertiesOf(cluster: Cluster) {
     durableBeforeSent(),
     timerBounds({ retry: cluster.waitTicksMax }),
     stepProperty<Database>(
-      'a request with any key gets the documented response, and a rejected one changes no key',
+      'a request with any key gets the documented response, and a refused one changes no key',
       (step) => requestIn(step) !== undefined,
       (step) => {
         const request = requestIn(step);
@@ -80,16 +83,19 @@ function stepPropertiesOf(cluster: Cluster) {
         const given = sent(step, 'Work', 'Answer').map((one) =>
           'answer' in one ? one.answer.type : 'Work',
         );
-        const mayWrite = wanted === 'Work' || wanted === 'receipt';
+        const mayWrite = wanted === 'Work' || wanted === 'receipt' || wanted === 'invalid';
         const isAllowed = mayWrite || sameData(step.before.rows, step.after.rows);
         return (sameData(given, [wanted]) && isAllowed) || `expected ${wanted}, but got ${given}`;
       },
     ),
     stepProperty<Database>(
-      'a valid key keeps its fingerprint and its receipt, and days pass one by one',
+      'a valid key keeps its fingerprint and its receipt, and only the daily job ends a day',
       ({ node }) => node === 'database',
       ({ before, after, event }) =>
-        after.today === before.today + (event.type === 'input' ? 1 : 0) &&
+        after.today ===
+          (event.type === 'input'
+            ? Math.max(before.today, (event.input as NextDay).today ?? before.today + 1)
+            : before.today) &&
         [...before.rows].every(([id, { until, fingerprint, receipt }]) => {
           const row = after.rows.get(id);
           if (until < after.today) return true;
@@ -97,15 +103,12 @@ function stepPropertiesOf(cluster: Cluster) {
         }),
     ),
     stepProperty(
-      'a server rejects exactly the invalid bodies, without using the key',
+      'a server rejects exactly the invalid bodies, and leaves the answer to the database',
       (step) => received(step, 'Call')?.operation.type === 'charge',
       (step) => {
-        const operation = received(step, 'Call')?.operation;
-        const isValid = operation?.type === 'charge' && prices.has(operation.body);
-        const types = sent(step, 'Begin', 'Answer').map((one) =>
-          'answer' in one ? one.answer.type : 'Begin',
-        );
-        return sameData(types, [isValid ? 'Begin' : 'invalid']);
+        const { body } = (received(step, 'Call') as { operation: Charge }).operation;
+        const types = sent(step, 'Begin', 'Reject', 'Answer').map(({ type }) => type);
+        return sameData(types, [priceAt(step.node, body, cluster) ? 'Begin' : 'Reject']);
       },
     ),
     stepProperty<Client>(

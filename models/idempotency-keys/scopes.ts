@@ -12,6 +12,8 @@ export interface Cluster {
   readonly retryTicks: number;
   readonly waitTicksMax: number;
   readonly leaseTicks: number;
+  /** A body that a deployment has taken off the price list of s2. */
+  readonly withdrawn?: string;
 }
 
 const documented = { daysMax: 7, retryTicks: 10, leaseTicks: 40 };
@@ -33,15 +35,21 @@ export const prices: ReadonlyMap<string, number> = new Map([
   ['refund', -2],
 ]);
 
+export const priceAt = (node: string, body: string, { withdrawn }: Cluster): number | undefined =>
+  node === 's2' && body === withdrawn ? undefined : prices.get(body);
+
 export function protocolFor(cluster: Cluster, more: Partial<Setting> = {}): Protocol {
-  const protocol = idempotencyKeys({
-    ...cluster,
-    clients,
-    servers: nodeNames('s', cluster.servers),
-    database: 'database',
-    amountOf: (body) => prices.get(body),
-    fingerprint,
-    ...more,
-  });
-  return withSetup(protocol, cluster);
+  const [protocol, deployed] = ['s1', 's2'].map((node) =>
+    idempotencyKeys({
+      ...cluster,
+      clients,
+      servers: nodeNames('s', cluster.servers),
+      database: 'database',
+      amountOf: (body) => priceAt(node, body, cluster),
+      fingerprint,
+      ...more,
+    }),
+  ) as [Protocol, Protocol];
+  const program = (node: string) => (node === 's2' ? deployed : protocol).program(node);
+  return withSetup({ ...protocol, program }, cluster);
 }

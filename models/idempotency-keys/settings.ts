@@ -20,6 +20,7 @@ export const settings = defineSettings({
       creditMax: fc.constantFrom(2, 5, 1_000),
       keysMax: fc.constantFrom(7, 1, 2, 3),
       daysMax: fc.constantFrom(1, 7),
+      withdrawn: fc.constantFrom('', 'b1'),
       ticks: drawTicks(fc),
       // Used both as accounts and as the names of keys.
       names: fc.oneof(

@@ -1,11 +1,9 @@
 /** The soak of idempotency keys: clients charge with new keys, repeat old ones and read balances, while the days pass. */
-import { defineSoak, type SoakClientView } from 'lockstep/model';
+import { defineSoak, input, type SoakClientView } from 'lockstep/model';
 import { idempotencyKeys } from '../../impl/idempotency-keys/idempotency-keys.ts';
-import type { Database } from '../../impl/idempotency-keys/ledger.ts';
 import type { Operation } from '../../impl/idempotency-keys/message.ts';
 import { type Cluster, clients, fixed, protocolFor } from './scopes.ts';
 import { drawTicks } from './settings.ts';
-import { nextDay } from './workload.ts';
 
 const accounts = ['joint', 'joint1'];
 const dayTicks = 60;
@@ -35,12 +33,10 @@ export const soak = defineSoak<Cluster>({
   cluster: (cluster) => protocolFor(cluster),
   load,
   thinkTicks,
-  // A database that was down catches up with the calendar.
-  operator({ state, now }) {
-    const days =
-      Math.floor(now / dayTicks) - (state<Database>('database')?.today ?? Number.POSITIVE_INFINITY);
-    return Array.from({ length: Math.max(0, days) }, () => nextDay);
-  },
+  // The daily job is retried all day.
+  operator: ({ now }) => [
+    input('database', { type: 'next day', today: Math.floor(now / dayTicks) }),
+  ],
   finalReads: () => accounts.map((account) => ({ type: 'balance', account })),
   survives: [
     { kind: 'node down', name: 'server down', among: ['s1', 's2'] },
@@ -51,7 +47,11 @@ export const soak = defineSoak<Cluster>({
     'network outage',
   ],
   runs: 5,
-  stress: { build: idempotencyKeys },
+  stress: {
+    extended: true,
+    uncheckedOptions: { creditMax: 'the sequential object has the usual limit' },
+    build: idempotencyKeys,
+  },
   bounds: {
     // The lease of a lost attempt ends, and the client waits for its next attempt. Its key may have expired by then.
     recoveryTicks: ({ leaseTicks, waitTicksMax }) =>

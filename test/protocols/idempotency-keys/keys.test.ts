@@ -11,7 +11,6 @@ import type { Database } from '../../../impl/idempotency-keys/ledger.ts';
 import type { Key, Receipt } from '../../../impl/idempotency-keys/message.ts';
 import { fixed, protocolFor } from '../../../models/idempotency-keys/scopes.ts';
 import { charge, nextDay } from '../../../models/idempotency-keys/workload.ts';
-import { expectRefusedOptions } from '../refused-options.ts';
 
 const protocol = protocolFor(fixed, {
   clients: ['alice'],
@@ -56,11 +55,3 @@ test.each([-1, 0.5, 7, 8, 1e12, 'tomorrow', null, {}])(
     expect(rows.size).toBe(0);
   },
 );
-
-test('an invalid option is refused', () => {
-  const names = ['keysMax', 'daysMax', 'retryTicks', 'leaseTicks', 'waitTicksMax'];
-  expectRefusedOptions(
-    (options: object) => protocolFor(fixed, options),
-    names.map((name) => [{ [name]: 0 }, name]),
-  );
-});

@@ -47,6 +47,17 @@ function withView(state: Balancer, backend: NodeId, change: Partial<View>): Bala
   return { ...state, views: new Map(state.views).set(backend, view) };
 }
 
+/** Without health checks, a backend that is not chosen never reports a lower load. The balancer then counts its own attempts. */
+function currentViews({ views, open }: Balancer, { checkTicks }: Setting): Views {
+  if (checkTicks !== undefined) return views;
+  const counted = new Map([...views].map(([backend, view]) => [backend, { ...view, load: 0 }]));
+  for (const { tried } of open.values()) {
+    const view = counted.get(tried.at(-1) as NodeId);
+    if (view !== undefined) view.load += 1;
+  }
+  return counted;
+}
+
 /** @spec LoadBalancer!Route
  *  @spec BackendViews!Route */
 export function route(state: Balancer, open: Open, setting: Setting): BalancerStep {
@@ -56,7 +67,7 @@ export function route(state: Balancer, open: Open, setting: Setting): BalancerSt
   const untried = candidates(views, setting).filter((backend) => !tried.includes(backend));
   const dest =
     untried.find((backend) => backend === sticky) ??
-    choose(views, untried, setting, `${setting.seed} ${key}`);
+    choose(currentViews(state, setting), untried, setting, `${setting.seed} ${key}`);
   if (dest === undefined) return undefined;
   const load = (views.get(dest) as View).load + 1;
   const next = { ...open, tried: [...tried, dest] };
@@ -103,8 +114,8 @@ function learn(state: Balancer, message: MessageOf<'Response'>, setting: Setting
   const open = state.open.get(keyOf(message));
   // A late success counts. A late failure does not, since the next attempt is already in flight.
   if (open === undefined || (result !== 'done' && open.tried.at(-1) !== source)) return undefined;
-  const errors = result === 'failed' ? (state.views.get(source) as View).errors + 1 : 0;
-  const recovered = result === 'done' ? { ejections: 0 } : {};
+  const errors = (state.views.get(source) as View).errors + Number(result === 'failed');
+  const recovered = result === 'done' ? { errors: 0, ejections: 0 } : {};
   const seen = eject(withView(state, source, { load, errors, ...recovered }), source, setting);
   return andThen(seen, (next) =>
     result === 'done'

@@ -2,7 +2,7 @@
 
 import { protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BackendProgram, backendProgram } from './backend.ts';
@@ -13,11 +13,27 @@ import { loadBalancerShapes } from './shapes.ts';
 
 export type LoadBalancerProgram = ClientProgram | BalancerProgram | BackendProgram;
 
-/** Throws RangeError for a weight, a duration or a number of choices that is not a positive integer. */
-export function loadBalancer(setting: Setting): Protocol<LoadBalancerProgram> {
-  const { choices, checkTicks = 1, tellTicks = 1 } = setting;
+function checkSetting(setting: Setting): void {
+  const {
+    choices,
+    checkTicks = 1,
+    tellTicks = 1,
+    missesMax,
+    errorsMax,
+    ejectionsMax = 1,
+  } = setting;
+  const { triesMax, queueMax, ejectedMax, coldMax } = setting;
   checkPositive({ ...ticksOf(setting), choices, checkTicks, tellTicks });
-  for (const weight of setting.weights?.values() ?? []) checkPositive({ weight });
+  checkPositive({ missesMax, errorsMax, ejectionsMax, triesMax, queueMax });
+  checkNonNegative({ ejectedMax, coldMax });
+  for (const weight of setting.weights?.values() ?? [])
+    if (!Number.isSafeInteger(weight) || weight < 1)
+      throw new RangeError('weights must be whole numbers, and at least 1');
+}
+
+/** Throws RangeError for an invalid option. */
+export function loadBalancer(setting: Setting): Protocol<LoadBalancerProgram> {
+  checkSetting(setting);
   const programs = new Map<NodeId, LoadBalancerProgram>([
     ...setting.clients.map((client) => [client, clientProgram(setting)] as const),
     ...setting.balancers.map((balancer) => [balancer, balancerProgram(setting)] as const),
@@ -27,7 +43,8 @@ export function loadBalancer(setting: Setting): Protocol<LoadBalancerProgram> {
     protocolOf('load-balancer', programs, setting.clients),
     loadBalancerShapes(setting),
   );
-  return withOptions(checked, setting, {
+  const resolved = { ...setting, ticks: ticksOf(setting) };
+  return withOptions(checked, resolved, {
     fixed: ['balancers', 'backends'],
     changeable: [
       'clients',

@@ -37,7 +37,7 @@ export type Message =
   | (Envelope & { readonly type: 'Reply'; readonly number: number; readonly result: Result })
   /** From a balancer to a backend. */
   | (Envelope & Caller & { readonly type: 'Request'; readonly body: string })
-  /** `full`: the queue is full, which does not count as an error. `load`: the length of the queue. */
+  /** `full`: the queue is full, which is neither an error nor a success. `load`: the length of the queue. */
   | (Envelope &
       Caller & {
         readonly type: 'Response';
@@ -76,7 +76,7 @@ export type BalancerEffect = Effect<Message, BlockTaken | ChangeHeard | BackendR
 export const ticks = { work: 4, attempt: 100, client: 250, ejection: 300 };
 
 export interface Limits {
-  /** The interval of health checks. Undefined disables them. */
+  /** The interval of health checks. Undefined disables them, and a backend's load is then the balancer's own open attempts. */
   readonly checkTicks: number | undefined;
   /** The interval at which a backend repeats a change. Undefined: it is sent once, for links that lose nothing. */
   readonly tellTicks: number | undefined;

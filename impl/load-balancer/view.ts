@@ -43,22 +43,30 @@ export function candidates(views: Views, limits: Limits): readonly NodeId[] {
 
 /**
  * The power of two choices: the least loaded of a few random backends, relative to their weights. The least loaded of all would be
- * the same for every balancer, and all would send their requests there until they learn of each other's.
+ * the same for every balancer, and all would send their requests there until they learn of each other's. The draw is weighted too,
+ * and the first one wins a tie, so idle backends share the requests by their weights.
  */
 export function choose(views: Views, among: readonly NodeId[], limits: Limits, seed: string) {
-  const [first, ...others] = draw(among, limits.choices, BigInt(`0x${sha256(seed)}`));
+  const weights = among.map((one): Weighted => [one, BigInt(limits.weights?.get(one) ?? 1)]);
+  const [first, ...others] = draw(weights, limits.choices, BigInt(`0x${sha256(seed)}`));
   const costOf = (backend: NodeId) => {
     const { load, cold } = views.get(backend) as View;
-    return (load + cold + 1) / (limits.weights?.get(backend) ?? 1);
+    return (load + cold) / (limits.weights?.get(backend) ?? 1);
   };
   return others.reduce((best, one) => (costOf(one) < costOf(best as NodeId) ? one : best), first);
 }
 
+type Weighted = readonly [backend: NodeId, weight: bigint];
+
 /** A sample without replacement. Each draw uses up a part of the large random number. */
-function draw(among: readonly NodeId[], count: number, random: bigint): readonly NodeId[] {
-  const size = BigInt(among.length);
-  const chosen = count > 0 && among.length > 0 ? among[Number(random % size)] : undefined;
-  if (chosen === undefined) return [];
-  const others = among.filter((backend) => backend !== chosen);
-  return [chosen, ...draw(others, count - 1, random / size)];
+function draw(among: readonly Weighted[], count: number, random: bigint): readonly NodeId[] {
+  if (count === 0 || among.length === 0) return [];
+  const total = among.reduce((sum, [, weight]) => sum + weight, 0n);
+  let point = random % total;
+  const [chosen] = among.find(([, weight]) => {
+    point -= weight;
+    return point < 0n;
+  }) as Weighted;
+  const others = among.filter(([backend]) => backend !== chosen);
+  return [chosen, ...draw(others, count - 1, random / total)];
 }

@@ -45,7 +45,10 @@ export const model = defineModel({
     'Yanacek, Implementing health checks, Amazon Builders’ Library',
     'Envoy, Outlier detection and Panic threshold',
   ],
-  revisions: [timeoutTimerRenamed],
+  revisions: [
+    timeoutTimerRenamed,
+    { change: 'draws are weighted, and `full` keeps the errors', specification: 'changed' },
+  ],
   recorded,
   configs: [
     'MCLoadBalancer.cfg',

@@ -8,8 +8,8 @@ export const recorded = {
     "MCLoadBalancerLiveness.cfg": [411, 1660, 13],
     "MCLoadBalancerHealthLiveness.cfg": [6, 10, 4],
     "MCDeregistration.cfg": [196, 557, 8],
-    "MCBackendViews.cfg": [1584, 44209, 9],
-    "MCBackendViewsCounters.cfg": [126, 1441, 12],
+    "MCBackendViews.cfg": [1296, 36277, 9],
+    "MCBackendViewsCounters.cfg": [94, 1057, 12],
     "MCHerd.cfg": [215, 858, 7],
   },
   costs: {

@@ -50,6 +50,7 @@ const toFirst = (body: string): Moves => [
   ...arrive('Call', 'Request'),
 ];
 const answered = arrive('Response', 'Reply');
+const deliver = work('alice', 'l1', 'b1', 'b2', 'b3');
 const servers = work('l1', 'l2', 'b1', 'b2', 'b3');
 const [done, failed] = ['alice: done', 'alice: no backend has done it'];
 
@@ -70,24 +71,11 @@ export const scenarios: readonly Scenario[] = [
       toAll((backend) => fails(backend, 'checks')),
       timer('l1', 'check'),
     )
-    .play(
-      request('alice', 'o1'),
-      arrive('Call'),
-      work('alice', 'l1', 'b1', 'b2', 'b3'),
-      works,
-      work('alice', 'l1', 'b1', 'b2', 'b3'),
-    )
+    .play(request('alice', 'o1'), arrive('Call'), deliver, works, deliver)
     .expect(summary, done, 'failing for l1: 3'),
   scenario('a response is lost, and a request that is not idempotent is not retried')
     .from('a proxy that sends a payment twice')
-    .play(
-      toFirst('o1'),
-      works,
-      lose('Response'),
-      timer('l1', 'try 1 alice'),
-      work('alice', 'l1', 'b1', 'b2', 'b3'),
-      works,
-    )
+    .play(toFirst('o1'), works, lose('Response'), timer('l1', 'try 1 alice'), deliver, works)
     .expect(summary, 'alice: no answer'),
   scenario('a request is in flight when its backend starts draining')
     .from('Kubernetes: a pod stops before all proxies know')

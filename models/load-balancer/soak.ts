@@ -149,7 +149,7 @@ export const soak = defineSoak<Setting, Memory>({
         }),
     },
   ],
-  stress: { build: loadBalancer },
+  stress: { extended: true, build: loadBalancer },
   bounds: {
     // The open call times out at the client.
     recoveryTicks: ticks.client + 2 * callTicks,

@@ -8,6 +8,7 @@ import {
 } from 'lockstep/model';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import { leaves, type Message, type Request } from '../../impl/load-balancer/message.ts';
+import { environmentStutters } from '../lib/environment-stutters.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { backendsIn, balancerOf, heardBy, settingOf } from './scopes.ts';
 
@@ -46,6 +47,7 @@ export const viewsMapping = spec.mapping({
     view: new Map(backendsIn(world).map((backend) => [backend, viewOf(world, backend)])),
   }),
   actions: {
+    ...environmentStutters,
     deliver: (context) =>
       context.node === balancer ? delivered(context, context.event.message as Message) : stutter,
     timer(context) {
@@ -60,12 +62,6 @@ export const viewsMapping = spec.mapping({
     restart: (context) => (context.node === balancer && isUp(context) ? ['TakeOut'] : stutter),
     call: stutter,
     input: stutter,
-    drop: stutter,
-    duplicate: stutter,
-    partition: stutter,
-    heal: stutter,
-    startClock: stutter,
-    elapse: stutter,
   },
 });
 

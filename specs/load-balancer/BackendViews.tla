@@ -51,7 +51,7 @@ Candidates ==
     ELSE Healthy
 
 ----------------------------------------------------------------------------
-Cost(b) == (view[b].load + view[b].cold + 1) * IF b \in Heavy THEN 1 ELSE 3
+Cost(b) == (view[b].load + view[b].cold) * IF b \in Heavy THEN 1 ELSE 3
 
 \* The best of a sample is at least as good as the sample's other members.
 CanWin(b, among) ==
@@ -81,7 +81,7 @@ WithError(old) == [old EXCEPT !.errors = Min(@ + 1, ErrorsMax)]
 Learn(b, result, load) ==
     LET old == [view[b] EXCEPT !.load = load]
     IN  Set(b, CASE result = "failed" -> Judged(WithError(old))
-                 [] result = "full" -> [old EXCEPT !.errors = 0]
+                 [] result = "full" -> Judged(old)
                  [] OTHER -> [old EXCEPT !.errors = 0, !.ejections = 0])
 
 TimeOut(b) == Set(b, Judged(WithError(view[b])))

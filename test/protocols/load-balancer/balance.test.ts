@@ -2,15 +2,13 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { call, input, nodeNames, timedRun } from '../../../harness/model-api.ts';
 import type { Backend, BackendInput } from '../../../impl/load-balancer/backend.ts';
 import { loadBalancer } from '../../../impl/load-balancer/load-balancer.ts';
 import type { Limits } from '../../../impl/load-balancer/message.ts';
 import { choose, type View } from '../../../impl/load-balancer/view.ts';
-import { VirtualClock } from './virtual-clock.ts';
 
-const names = (kind: string, count: number) =>
-  Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
-const [backends, clients] = [names('b', 10), names('c', 300)];
+const [backends, clients] = [nodeNames('b', 10), nodeNames('c', 300)];
 const ticksMax = 600;
 
 const usual: Limits = {
@@ -30,31 +28,35 @@ type Happens = Readonly<Record<number, BackendInput>>;
 
 /** Two requests a tick, each at any balancer: four fifths of what ten backends can do. */
 function measure(count: number, limits: Partial<Limits> = {}, happens: Happens = {}) {
-  const balancers = names('l', count);
+  const balancers = nodeNames('l', count);
   const setting = { ...usual, ...limits, clients, balancers, backends, seed: 'seed' };
-  const clock = new VirtualClock(loadBalancer(setting));
   const requests = 2 * ticksMax;
   const anyOf = fc.constantFrom(...balancers);
   const vias = fc.sample(anyOf, { seed: 1, numRuns: requests });
-  const queues: number[] = [];
-  const atFirst: number[] = [];
-  for (const [index, via] of vias.entries()) {
-    clock.call(clients[index % clients.length] as string, { via, body: `${index}`, retry: false });
-    if (index % 2 === 0) continue;
-    const given = happens[clock.now];
-    if (given !== undefined) clock.input('b1', given);
-    clock.tick();
-    queues.push(...backends.map((b) => clock.state<Backend>(b).queue.length));
-    atFirst.push(clock.received.get('Request b1') ?? 0);
-  }
+  const calls = vias.map((via, index) => ({
+    at: index >> 1,
+    event: call(clients[index % clients.length] as string, { via, body: `${index}`, retry: false }),
+  }));
+  const inputs = Object.entries(happens).map(([at, one]) => ({ at: +at, event: input('b1', one) }));
+  const run = timedRun(loadBalancer(setting), { events: [...calls, ...inputs], until: ticksMax });
+  const queues = backends.flatMap((backend) => {
+    const lengths = Array<number>(ticksMax).fill(0);
+    for (const { node, at, state } of run.steps)
+      if (node === backend) lengths.fill((state as Backend).queue.length, at);
+    return lengths;
+  });
+  const atFirst = run.steps.filter(
+    ({ node, event }) => node === 'b1' && 'message' in event && event.message.type === 'Request',
+  );
   const average = queues.reduce((sum, one) => sum + one, 0) / queues.length;
-  const failed = (100 * (clock.outcomes.get('fail') ?? 0)) / requests;
+  const failed =
+    (100 * run.operations.filter((one) => one.outcome?.type === 'fail').length) / requests;
   return {
     longest: Math.max(...queues),
     average: Number(average.toFixed(1)),
     failedPercent: Number(failed.toFixed(1)),
     /** How many requests had reached b1 by this tick. */
-    reached: (tick: number) => atFirst[tick] as number,
+    reached: (tick: number) => atFirst.filter(({ at }) => at <= tick).length,
   };
 }
 
@@ -105,6 +107,17 @@ test('without health checks, a backend that comes back gets its share at once', 
   const away: Happens = { 100: { type: 'leave' }, 300: { type: 'return' } };
   const { reached } = measure(4, { checkTicks: undefined }, away);
   expect(reached(599) - reached(299)).toBeGreaterThan(40);
+});
+
+test('idle backends share the requests by weight', () => {
+  const weights = new Map(Object.entries({ b1: 5, b2: 3, b3: 2 }));
+  const three = [...weights.keys()];
+  const views = new Map(three.map((backend) => [backend, { load: 0, cold: 0 } as View]));
+  const chosen = nodeNames('', 1000).map((seed) =>
+    choose(views, three, { ...usual, weights }, seed),
+  );
+  const wins = three.map((backend) => chosen.filter((one) => one === backend).length / 100);
+  expect(wins.map(Math.round)).toEqual([5, 3, 2]);
 });
 
 test('samples are uniform over pairs, as Herd.tla assumes', () => {

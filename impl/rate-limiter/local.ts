@@ -3,10 +3,11 @@
  * has its whole allowance.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
-import type { Program } from '../protocol.ts';
+import { withFallbackClock } from '../lib/fallback-clock.ts';
+import type { Program, Time } from '../protocol.ts';
 import { answer, refuse } from './answer.ts';
 import { full, isFull, type Rate } from './bucket.ts';
-import { nextTick, tick } from './clock.ts';
+import { sweep, tick } from './clock.ts';
 import type { Answer, LimitEffect, Setting, Take } from './message.ts';
 import { isOver, take as takeFromWindow, unused } from './sliding-window.ts';
 import { take as takeFromBucket, ticksUntil } from './token-bucket.ts';
@@ -34,7 +35,7 @@ const slidingWindow = (rate: Rate): Algorithm<typeof unused> => ({
 });
 
 export interface Local<Count = unknown> {
-  /** In ticks. */
+  /** The monotonic clock at the last change. */
   readonly now: number;
   readonly counts: ReadonlyMap<string, Count>;
 }
@@ -46,10 +47,10 @@ export function localProgram(type: 'bucket' | 'window', setting: Setting): Local
   // biome-ignore lint/suspicious/noExplicitAny: the counts of one limiter are all of one kind.
   const algorithm: Algorithm<any> = type === 'bucket' ? tokenBucket(rate) : slidingWindow(rate);
   const { most } = algorithm;
-  return {
+  const program: LocalProgram = {
     start: () => ({ state: { now: 0, counts: new Map() }, effects: [] }),
-    call(state, wanted) {
-      const { now, counts } = state;
+    call(state, wanted, { monotonic: now }: Time) {
+      const { counts } = state;
       const refusal = refuse(state, wanted, { keys: counts, keysMax, most });
       if (refusal !== undefined) return refusal;
       const { key, tokens } = wanted;
@@ -62,9 +63,10 @@ export function localProgram(type: 'bucket' | 'window', setting: Setting): Local
       };
     },
     receive: () => undefined,
-    timeout(state) {
-      const { now, left: counts, effects } = nextTick(state.now, state.counts, algorithm.isOver);
+    timeout(state, _timer, { monotonic: now }: Time) {
+      const { left: counts, effects } = sweep(now, state.counts, algorithm.isOver);
       return { state: { now, counts }, effects };
     },
   };
+  return withFallbackClock(program, { ticks: ({ now }: Local, timer) => now + (timer ? 1 : 0) });
 }

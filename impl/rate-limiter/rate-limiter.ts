@@ -36,7 +36,7 @@ export function rateLimiter(setting: Setting): Protocol<RateProgram> {
   );
   // Stored buckets count time in parts of a tick, of which there are `rate.tokens`.
   return withOptions(
-    checked,
+    { ...checked, readsClock: true, storesTimes: false },
     {
       ...setting,
       'rate.tokens': setting.rate.tokens,
@@ -50,9 +50,19 @@ export function rateLimiter(setting: Setting): Protocol<RateProgram> {
 }
 
 function checkSetting(setting: Setting): void {
-  const values: readonly unknown[] = [setting, setting.rate].flatMap(Object.values);
-  if (values.some((one) => typeof one === 'number' && !(Number.isSafeInteger(one) && one >= 0)))
-    throw new RangeError('the options of a rate limiter must be non-negative integers');
-  const { rate, reportTicks } = setting;
-  checkPositive({ 'rate.tokens': rate.tokens, 'rate.ticks': rate.ticks, reportTicks });
+  const { rate, share, keysMax, reportTicks, alone, reportsMax = 0 } = setting;
+  const sizes = {
+    'rate.tokens': rate.tokens,
+    'rate.ticks': rate.ticks,
+    'rate.burst': rate.burst,
+    keysMax,
+    reportTicks,
+  };
+  for (const [name, value] of Object.entries({ ...sizes, share, alone, reportsMax }))
+    if (!Number.isSafeInteger(value) || value < 0)
+      throw new RangeError(`${name} must be a non-negative integer`);
+  // A sliding window has no burst, and a local limiter no share.
+  const isShared = setting.limiters.length > 0;
+  const hasBucket = isShared || setting.locals.some(([, by]) => by === 'bucket');
+  checkPositive({ ...sizes, ...(!hasBucket && { 'rate.burst': 1 }), ...(isShared && { share }) });
 }

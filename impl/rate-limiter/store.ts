@@ -1,19 +1,22 @@
 /**
- * The store has one bucket for each key, for all limiters together. It counts ticks while some bucket is not full. After a crash
+ * The store has one bucket for each key, for all limiters together. It reads the monotonic clock. After a crash
  * its clock resumes from the last record, so a crash never adds tokens.
  */
 import { isNewRequest, type RequestTable, recordRequest } from '../lib/client/request-table.ts';
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
 import { persist, send } from '../lib/effects.ts';
+import { withFallbackClock } from '../lib/fallback-clock.ts';
 import { asText } from '../lib/validation/shape.ts';
-import type { Program, Step } from '../protocol.ts';
+import type { Program, Step, Time } from '../protocol.ts';
 import { full, fullAfter, isFull, type Rate, tokensIn } from './bucket.ts';
-import { nextTick, tick } from './clock.ts';
+import { sweep, tick } from './clock.ts';
 import type { Counted, LimitEffect, Message, Setting, Tokens } from './message.ts';
 
 export interface Store {
   /** In ticks. */
   readonly now: number;
+  /** The time at which this process started. */
+  readonly started: number;
   /** When each bucket will be full. */
   readonly buckets: ReadonlyMap<string, number>;
   /** The last reply to each limiter. */
@@ -22,7 +25,7 @@ export interface Store {
 
 type StoreStep = Step<Store, LimitEffect>;
 
-const empty: Store = { now: 0, buckets: new Map(), refills: new Map() };
+const empty: Store = { now: 0, started: 0, buckets: new Map(), refills: new Map() };
 
 /**
  * Charges a new report to the buckets. Count and expiry are one record, so no crash can leave a counter that never expires.
@@ -57,15 +60,16 @@ function answerAgain(state: Store, { source, number }: Message): StoreStep | und
 
 /** @spec SharedLimit!Fill */
 export function fill(state: Store, rate: Rate): StoreStep {
-  const { now, left, effects } = nextTick(state.now, state.buckets, (fullAt, at) =>
+  const { left, effects } = sweep(state.now, state.buckets, (fullAt, at) =>
     isFull(fullAt, at, rate),
   );
-  return { state: { ...state, now, buckets: left }, effects };
+  return { state: { ...state, buckets: left }, effects };
 }
 
 /** Applies a record, when it is written and in recovery. */
 function applyRecord(state: Store, { now, buckets, refills }: Counted): Store {
   return {
+    ...state,
     now,
     buckets: buckets.reduce(
       (all, [key, fullAt]) => withEntry(all, asText(key), fullAt),
@@ -81,13 +85,17 @@ function applyRecord(state: Store, { now, buckets, refills }: Counted): Store {
 function recover(records: readonly Counted[], rate: Rate): Store {
   const { now, buckets, refills } = records.reduce(applyRecord, empty);
   const used = [...buckets].filter(([, fullAt]) => !isFull(fullAt, now, rate));
-  return { now, buckets: sortedMap(used), refills };
+  return { now, buckets: sortedMap(used), refills, started: now };
 }
 
 export type StoreProgram = Program<Store, Message, Counted, never, never, LimitEffect>;
 
 export function storeProgram({ rate }: Setting): StoreProgram {
-  return {
+  const at = (state: Store, time: Time): Store => ({
+    ...state,
+    now: state.started + time.monotonic,
+  });
+  const program: StoreProgram = {
     start(_self, records) {
       const state = recover(records, rate);
       return { state, effects: state.buckets.size === 0 ? [] : tick };
@@ -96,7 +104,11 @@ export function storeProgram({ rate }: Setting): StoreProgram {
       const { now, buckets, refills } = recover(records, rate);
       return [{ now, buckets: [...buckets], refills: [...refills.values()] }];
     },
-    receive: (state, message) => count(state, message, rate) ?? answerAgain(state, message),
-    timeout: (state) => fill(state, rate),
+    receive: (state, message, time: Time) =>
+      count(at(state, time), message, rate) ?? answerAgain(state, message),
+    timeout: (state, _timer, time: Time) => fill(at(state, time), rate),
   };
+  return withFallbackClock(program, {
+    ticks: ({ now, started }: Store, timer) => now - started + (timer ? 1 : 0),
+  });
 }

@@ -4,6 +4,7 @@
  */
 import type { Applied, Condition, FinishedRun } from 'lockstep/model';
 import type { Setting, Take } from '../../impl/rate-limiter/message.ts';
+import { elapsedIn } from '../lib/clocks.ts';
 import { answerIn, notExact } from './exact.ts';
 
 type Limits = Pick<Setting, 'limiters' | 'locals' | 'rate' | 'share' | 'alone' | 'reportTicks'>;
@@ -54,6 +55,7 @@ function* timed(steps: readonly Applied[]) {
   let ticks = 0;
   for (const step of steps) {
     const { event, node, effects } = step;
+    ticks += elapsedIn([step]);
     if (event.type === 'timer') ticks = Math.max(ticks, due.get(`${event.timer} ${node}`) ?? 0);
     for (const effect of effects)
       if (effect.kind === 'setTimer') due.set(`${effect.timer} ${node}`, ticks + effect.ticks);

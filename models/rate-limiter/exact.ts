@@ -1,10 +1,11 @@
 /**
- * Checks each answer of a local limiter against a definition that keeps the whole log. Time is the count of the limiter's own
- * ticks.
+ * Checks each answer of a local limiter against a definition that keeps the whole log. Time is the limiter's monotonic
+ * clock.
  */
-import { type Applied, keyOf } from 'lockstep/model';
+import { type Applied, keyOf, timeOf } from 'lockstep/model';
 import type { Rate } from '../../impl/rate-limiter/bucket.ts';
 import type { Answer, Setting, Take } from '../../impl/rate-limiter/message.ts';
+import { outcomeIn } from '../lib/step-io.ts';
 
 interface Passed extends Take {
   readonly at: number;
@@ -19,7 +20,7 @@ function between(passed: readonly Passed[], from: number, to: number): number {
 /** `RateLimit!HasRoom`: no interval that ends now would exceed the burst plus the rate times its length. */
 function hasRoom(passed: readonly Passed[], now: number, wanted: number, rate: Rate): boolean {
   const { tokens, ticks, burst } = rate;
-  return Array.from({ length: now + 1 }, (_, start) => start).every(
+  return [now, ...passed.map(({ at }) => at)].every(
     (start) =>
       (between(passed, start, now) + wanted) * ticks <= burst * ticks + (now - start) * tokens,
   );
@@ -48,11 +49,11 @@ export function notExact(
 ): { readonly broken: string; readonly words: string } | undefined {
   for (const [local, by] of locals) {
     const answerOf = by === 'bucket' ? bucketAnswer : windowAnswer;
-    let [now, passed]: [number, readonly Passed[]] = [0, []];
-    for (const { node, event, after, effects } of steps) {
+    let passed: readonly Passed[] = [];
+    for (const { node, event, before, after, effects } of steps) {
       if (node !== local) continue;
-      if (event.type === 'timer') now += 1;
-      if (after.nodes.get(node)?.up !== true) [now, passed] = [0, []];
+      const now = timeOf(before, node).monotonic;
+      if (after.nodes.get(node)?.up !== true) passed = [];
       const answer = answerIn(effects);
       if (event.type !== 'call' || answer === undefined) continue;
       const wanted = event.operation as Take;
@@ -70,7 +71,6 @@ export function notExact(
 
 /** The answer to a call, or undefined if the call failed. */
 export function answerIn(effects: Applied['effects']): Answer | undefined {
-  const end = effects.find(({ kind }) => kind === 'complete');
-  const isAnswer = end?.kind === 'complete' && end.outcome.type === 'ok';
-  return isAnswer ? (end.outcome.output as Answer) : undefined;
+  const outcome = outcomeIn({ effects });
+  return outcome?.type === 'ok' ? (outcome.output as Answer) : undefined;
 }

@@ -1,6 +1,7 @@
 /** The HTTP API of `lockstep run rate-limiter --listen`: one endpoint for each algorithm, which answers 200 or 429. */
-import { type HttpRoute, type ListenScope, type NodeId, withScaledTimers } from 'lockstep/model';
+import type { HttpRoute, ListenScope, NodeId } from 'lockstep/model';
 import type { Answer, Setting, Take } from '../../impl/rate-limiter/message.ts';
+import { withScaledTicks } from '../lib/clocks.ts';
 import { clusterOf, replayed } from './scopes.ts';
 
 /** The limiters count in quarters of a second. This is their tick in those of the runtime. */
@@ -93,7 +94,7 @@ export function listenWith(base: Setting): ListenScope {
   ];
   return {
     protocol: ({ tickMillis }) =>
-      withScaledTimers(clusterOf({ ...replayed, ...setting }), tickOf(tickMillis)),
+      withScaledTicks(clusterOf({ ...replayed, ...setting }), tickOf(tickMillis)),
     adapter: {
       type: 'http',
       routes: endpoints.map(routeOf),

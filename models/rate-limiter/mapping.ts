@@ -66,8 +66,8 @@ export const mapping = spec.mapping({
       return [old?.fallback === next.fallback ? 'Take' : 'TakeAlone', node, tokens];
     },
     deliver: delivered,
-    timer: ({ node, before, effects }) => {
-      if (node === 'store') return missingIn(before) > 0 ? ['Fill'] : stutter;
+    timer: ({ node, before, after, effects }) => {
+      if (node === 'store') return fills(before, storeIn(after)?.now);
       // A local limiter sends nothing.
       if (!effects.some(({ kind }) => kind === 'send')) return stutter;
       return [limiterIn(before, node)?.open === undefined ? 'Report' : 'FailOpen', node];
@@ -80,13 +80,20 @@ export const mapping = spec.mapping({
   },
 });
 
-function delivered({ node, event, before, effects }: Delivery): Mapped {
+function delivered({ node, event, before, after, effects }: Delivery): Mapped {
   const { source, number } = event.message as Message;
   if (node !== 'store')
     return limiterIn(before, node)?.open?.number === number ? ['Refill', node] : stutter;
   if (!effects.some(({ kind }) => kind === 'persist')) return stutter;
   const numbers = uncounted(before, source).map((report) => report.number);
-  return ['Count', source, numbers.indexOf(number) + 1];
+  const filled = fills(before, recordsOf(after).at(-1)?.now);
+  return [...filled, ['Count', source, numbers.indexOf(number) + 1]];
+}
+
+/** One action for each tick until `now` in which the bucket was not full. */
+function fills(world: World, now = 0): readonly (readonly ['Fill'])[] {
+  const needed = Math.ceil(missingIn(world) / setupOf<Setup>(world).rate.tokens);
+  return Array.from({ length: Math.min(needed, now - (storeIn(world)?.now ?? 0)) }, () => ['Fill']);
 }
 
 const isShared = (world: World, node: string): boolean =>

@@ -29,7 +29,7 @@ export const mutants: readonly Mutant[] = [
     name: "the store's clock restarts at zero after a crash",
     source: 'a clock that jumps back',
     harm: 'Active keys are blocked until the clock has caught up.',
-    code: [patch(store, 'recover', 'return { now, buckets', 'return { now: 0, buckets')],
+    code: [patch(store, 'recover', 'started: now', 'started: 0')],
     spec: brokenSpec('MCTokenBucketBrokenWallClock.cfg', 'NoPermanentBlockInv'),
   },
   {

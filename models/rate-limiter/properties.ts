@@ -48,8 +48,8 @@ function chargesEachKey(step: NodeStep<Store>, { rate }: Setup): boolean {
   return (
     isRepeated ||
     (received(step, 'Report')?.tokens ?? []).every(([key, spent]) => {
-      const [was, is] = [step.before, step.after].map(({ buckets, now }) =>
-        Math.max(0, (buckets.get(key) ?? 0) - now * rate.tokens),
+      const [was, is] = [step.before, step.after].map(({ buckets }) =>
+        Math.max(0, (buckets.get(key) ?? 0) - step.after.now * rate.tokens),
       ) as [number, number];
       const [tokens, left] = [granted.get(key) ?? 0, rate.burst - is / rate.ticks];
       return is - was === tokens * rate.ticks && left >= 0 && (tokens === spent || left < 1);
@@ -77,7 +77,7 @@ export function checks(setup: Setup): NodeChecks {
         (step) => received(step, 'Report') !== undefined,
         (step) => chargesEachKey(step, setup),
       ),
-      // A fast clock, or a short period for the fallback quota, would raise the limit.
+      // A short period for the fallback quota would raise the limit.
       timerBounds({ tick: [1, 1], report: [reportTicks, reportTicks] }),
       durableBeforeSent(),
     ],

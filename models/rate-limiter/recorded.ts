@@ -10,11 +10,11 @@ export const recorded = {
     "MCSharedLimitInTimeLarge.cfg": [98079, 318782, 29],
   },
   costs: {
-    "messagesPerOperation": 3.68,
+    "messagesPerOperation": 3.53,
     "messagesPerOperationWithFault": 12.9,
-    "bytesPerOperation": 252,
-    "bytesPerOperationWithFault": 930,
-    "messagesPerTickInOutage": 0.56,
+    "bytesPerOperation": 247,
+    "bytesPerOperationWithFault": 1120,
+    "messagesPerTickInOutage": 0.6,
   },
   mutants: {
     "the counter and its expiry are written separately": 1,

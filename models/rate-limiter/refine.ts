@@ -15,6 +15,9 @@ const small: Setup = {
   numbersAtOnce: 1,
 };
 
+/** Nodes that are given no time count their timers, so that worlds repeat. */
+const byTimers = (setup: Setup) => ({ ...clusterOf(setup), readsClock: false });
+
 const shared = {
   options: { network: 'set' },
   worldsMax: 60_000,
@@ -26,7 +29,7 @@ const oneNode = { ...shared, workload: () => [1, 2, 3, 4].map((n) => input('serv
 export const refine: RefineScopeDefinition = {
   ...shared,
   config: 'MCSharedLimitRefine.cfg',
-  protocol: clusterOf(small),
+  protocol: byTimers(small),
   workload: singleTokens(3),
 };
 
@@ -41,7 +44,7 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
   {
     ...shared,
     config: 'MCSharedLimitRefineTwoLarge.cfg',
-    protocol: clusterOf({
+    protocol: byTimers({
       ...small,
       limiters: ['l1', 'l2'],
       alone: 0,

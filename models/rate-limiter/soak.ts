@@ -1,4 +1,4 @@
-/** The soak of rate limits: one key that asks for several times its rate, and ever new keys beside it. */
+/** The soak of rate limits: a key that keeps within its rate, or asks for several times as much beside ever new keys. */
 import { type Condition, defineSoak, type TimedProperty } from 'lockstep/model';
 import type { Setting, Take } from '../../impl/rate-limiter/message.ts';
 import { observing } from '../lib/observing.ts';
@@ -9,14 +9,15 @@ const hot = 'hot';
 const reportTicks = 10;
 const rate = { tokens: 3, ticks: 10 };
 /** A limiter's longest pause between two requests for one token of the hot key. */
-const askTicks = 4;
+const askTicks = ({ isWithin }: Drawn): number => (isWithin ? 25 : 4);
 
 interface Drawn extends Pick<Setting, 'share' | 'alone' | 'keysMax'> {
   readonly kind: 'shared' | 'bucket' | 'window';
   readonly burst: number;
+  readonly isWithin: boolean;
 }
 
-function settingOf({ kind, burst, ...limits }: Drawn): Setup {
+function settingOf({ kind, burst, isWithin: _, ...limits }: Drawn): Setup {
   return {
     ...limits,
     store: 'store',
@@ -66,13 +67,13 @@ const allowanceReturns: Condition = {
 };
 
 /** Requests pass during an outage of the store only with a fallback quota and room for the key. */
-const duringOutage =
-  (bound: number) =>
-  ({ kind, alone, keysMax }: Drawn) => {
-    if (kind !== 'shared' || (alone > 0 && keysMax === 1000)) return bound;
-    if (alone === 0) return { waived: 'with `alone: 0` limiters fail closed' };
-    return { waived: 'without the store no key is forgotten, so a full limiter refuses new ones' };
-  };
+function duringOutage({ kind, alone, keysMax, isWithin }: Drawn, bound: number) {
+  if (kind !== 'shared' || (alone > 0 && (keysMax === 1000 || isWithin))) return bound;
+  if (alone === 0) return { waived: 'with `alone: 0` limiters fail closed' };
+  return { waived: 'without the store no key is forgotten, so a full limiter refuses new ones' };
+}
+
+const overLimit = { waived: 'the load exceeds the limit, and the store is not fair to limiters' };
 
 export const soak = defineSoak({
   draw: (fc) =>
@@ -81,18 +82,19 @@ export const soak = defineSoak({
         { weight: 5, arbitrary: fc.constant('shared') },
         { weight: 2, arbitrary: fc.constantFrom('bucket', 'window') },
       ),
+      isWithin: fc.constantFrom(false, false, true),
       burst: fc.constantFrom(2, 10),
       share: fc.constantFrom(2, 5),
       alone: fc.constantFrom(0, 1),
       keysMax: fc.constantFrom(3, 1000),
     }),
   cluster: (drawn) => clusterOf(settingOf(drawn)),
-  load({ calls, random, sequence }): Take {
-    if (calls % 2 === 0) return { type: 'take', key: hot, tokens: 1 };
+  load({ calls, random, sequence, setting }): Take {
+    if (setting.isWithin || calls % 2 === 0) return { type: 'take', key: hot, tokens: 1 };
     const key = random.chance(0.2) ? `${hot}${sequence}` : hot;
     return { type: 'take', key, tokens: 1 + random.below(2) };
   },
-  thinkTicks: [0, askTicks / 2],
+  thinkTicks: ({ setting }) => (setting.isWithin ? [20, 24] : [0, 2]),
   isSuccess: (outcome, { key }) =>
     outcome.type === 'ok' && outcome.output === 'passed' && key === hot,
   survives: ['node down', 'network outage'],
@@ -104,17 +106,19 @@ export const soak = defineSoak({
     { type: 'take', key: hot, tokens: { shared: share, bucket: burst, window: rate.tokens }[kind] },
   ],
   condition: allowanceReturns,
-  stress: { build: (options, drawn) => clusterOf({ ...settingOf(drawn), ...options }) },
+  stress: {
+    extended: true,
+    keepsRate: true,
+    build: (options, drawn) => clusterOf({ ...settingOf(drawn), ...options }),
+  },
   bounds: {
     // The old report is repeated and may get nothing. The next one gets the tokens that have come since.
-    recoveryTicks: 3 * reportTicks + 2 + askTicks,
+    recoveryTicks: (drawn) => 3 * reportTicks + 2 + askTicks(drawn),
     // One period until the report, and one until it has timed out.
-    failoverTicks: duringOutage(3 * reportTicks + askTicks),
-    starvationTicks: {
-      waived: 'limiters get tokens in the order of their reports, which is not fair',
-    },
-    errorRate: { waived: 'the load asks for more than the limit' },
-    errorRateWithFault: { waived: 'the load asks for more than the limit' },
+    failoverTicks: (drawn) => duringOutage(drawn, 3 * reportTicks + askTicks(drawn)),
+    starvationTicks: (drawn) => (drawn.isWithin ? askTicks(drawn) : overLimit),
+    errorRate: ({ isWithin }) => (isWithin ? 0 : overLimit),
+    errorRateWithFault: (drawn) => (drawn.isWithin ? duringOutage(drawn, 0) : overLimit),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // The number of recent keys varies.

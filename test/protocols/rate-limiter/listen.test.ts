@@ -1,4 +1,5 @@
 /** Real HTTP clients against `lockstep run rate-limiter --listen`. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
 import { describedFetch } from '../../runtime/listeners/described.ts';
 import { isMissing, outputOf, serve } from '../../runtime/listeners/serve.ts';
@@ -35,18 +36,11 @@ test.each([
   },
 );
 
-test('a denied request passes again within the ticks that Retry-After stands for', async () => {
-  const now = async (): Promise<number> => {
-    await served.cluster.seen();
-    const state = served.cluster.members.get('bucket')?.state as { now: number };
-    return state.now;
-  };
+test('a denied request passes again after Retry-After', async () => {
   await take('/bucket/patient?tokens=5');
   let denied = await take('/bucket/patient');
   while (denied.ok) denied = await take('/bucket/patient');
-  // The limiter's own clock is the measure, because a busy machine delays its timers.
-  const due = (await now()) + Math.floor((Number(denied.headers.get('retry-after')) * 4) / 1.1);
-  await expect.poll(now, { timeout: 30_000 }).toBeGreaterThanOrEqual(due);
+  await sleep(1000 * Number(denied.headers.get('retry-after')));
   expect((await take('/bucket/patient')).status).toBe(200);
 });
 

@@ -34,7 +34,8 @@ export function newClock(self: NodeId, epoch: number): Clock {
 }
 
 /**
- * Asks every server for the time. A clock that is not synchronized asks again sooner.
+ * Asks every server for the time. A clock that is not synchronized asks again sooner, with exponential backoff: it waits a
+ * quarter of the time since its last correction, or since its start.
  * @spec ClockSync!Poll
  */
 export function poll(
@@ -47,13 +48,16 @@ export function poll(
     send({ type: 'TimeRequest', source, dest, epoch, origin: monotonic }),
   );
   const isSynchronized = read(settings, clock, monotonic) !== undefined;
-  const ticks = isSynchronized ? settings.pollTicks : settings.pollRetryTicks;
+  const backoff = Math.min(
+    Math.floor((monotonic - (clock.slew?.since ?? 0)) / 4),
+    settings.pollTicks,
+  );
+  const ticks = isSynchronized ? settings.pollTicks : Math.max(settings.pollRetryTicks, backoff);
   return { state: clock, effects: [...requests, setTimer(pollTimer, ticks)] };
 }
 
 /**
- * A late or duplicated reply is safe, because its delay is counted. The clock filter keeps the sample with the smaller error
- * (RFC 5905, section 10).
+ * A late or duplicated reply is safe, because its delay is counted.
  * @spec ClockSync!ReceiveReply
  */
 export function receiveReply(
@@ -62,14 +66,28 @@ export function receiveReply(
   { reply, monotonic }: { readonly reply: TimeReply; readonly monotonic: number },
 ): Clock | undefined {
   if (reply.epoch !== clock.epoch) return undefined;
-  const errorOf = (one: Sample): number => distance(one, monotonic, settings.driftOneIn);
   const [known, sample] = [clock.samples.get(reply.source), sampleOf(reply, monotonic)];
-  if (known !== undefined && errorOf(known) < errorOf(sample)) return undefined;
+  if (known !== undefined && !replaces(settings, [known, sample], monotonic)) return undefined;
   const sampled = { ...clock, samples: withEntry(clock.samples, reply.source, sample) };
   const interval = intervalAt(settings, sampled, monotonic);
   if (interval === undefined) return sampled;
   const target = Math.floor((interval.earliest + interval.latest) / 2) - monotonic;
   return { ...sampled, slew: steered(clock.slew, { target, monotonic }, settings.slewOneIn) };
+}
+
+/**
+ * The clock filter keeps the sample with the smaller error, for eight polls (RFC 5905, section 10). If two samples contradict each
+ * other, the server was wrong in one of them and may have been repaired, so the newer one counts.
+ */
+function replaces(
+  { driftOneIn, pollTicks }: ClockSettings,
+  [known, sample]: readonly [Sample, Sample],
+  monotonic: number,
+): boolean {
+  const errorOf = (one: Sample): number => distance(one, monotonic, driftOneIn);
+  if (errorOf(sample) <= errorOf(known) || sample.sent >= known.sent + 8 * pollTicks) return true;
+  const contradicts = Math.abs(sample.offset - known.offset) > errorOf(sample) + errorOf(known);
+  return contradicts && sample.sent > known.sent;
 }
 
 /** TrueTime's `now()`. Undefined while too few servers agree. */

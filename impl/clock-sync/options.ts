@@ -1,4 +1,4 @@
-/** The options of a synchronized clock. The defaults are those of TrueTime and ntpd, for ticks of 10 ms. */
+/** The options of a synchronized clock. The default drift and poll interval are TrueTime's, and the slew rate is ntpd's, for ticks of 10 ms. */
 import type { NodeId } from '../protocol.ts';
 
 export interface ClockOptions {
@@ -13,7 +13,7 @@ export interface ClockOptions {
   readonly slewOneIn?: number;
   /** The time between polls; default 3,000. */
   readonly pollTicks?: number;
-  /** The same while the clock is not synchronized; default 20. */
+  /** The shortest such time while the clock is not synchronized. It backs off to `pollTicks`; default 20. */
   readonly pollRetryTicks?: number;
 }
 

@@ -91,6 +91,7 @@ export const settings = defineSettings({
         Falseticker: new Set(falsetickers(own)),
         Error: own.errorTicks,
         Drift: own.driftOneIn,
+        MaxAge: 8 * own.pollTicks,
         Slew: own.slewOneIn,
       },
     };

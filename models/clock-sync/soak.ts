@@ -44,7 +44,11 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['all down'],
   runs: 6,
-  stress: { build: (options) => clockSync({ ...options, clients }) },
+  stress: {
+    extended: true,
+    uncheckedOptions: { errorTicks: 'a larger error makes every interval too wide to count' },
+    build: (options) => clockSync({ ...options, clients }),
+  },
   bounds: {
     recoveryTicks: ({ pollTicks }) => pollTicks + roundTripTicks + thinkTicks,
     failoverTicks: ({ pollTicks }) => pollTicks + roundTripTicks + thinkTicks,

@@ -22,13 +22,13 @@ const containsTrueTime = observing(
 /** Polls after `horizon`, on the client's monotonic clock, need not be followed by another one. */
 export function timedOf(settings: ClockSettings, horizon: number): readonly TimedProperty[] {
   const { pollTicks, pollRetryTicks } = settings;
-  const polls = within<Clock>('a client polls every server again within its period', {
-    opens: (step) =>
-      sent(step, 'TimeRequest')
-        .filter(({ origin }) => origin < horizon)
-        .map(({ dest }) => dest),
-    closes: (step) => sent(step, 'TimeRequest').map(({ dest }) => dest),
-    ticks: ({ slew }) => (slew === null ? pollRetryTicks : pollTicks),
-  });
-  return [containsTrueTime, polls];
+  const polls = (name: string, until: number, unsynchronized: number) =>
+    within<Clock>(`a client polls every server again ${name}`, {
+      opens: (step) =>
+        sent(step, 'TimeRequest').flatMap(({ origin, dest }) => (origin < until ? dest : [])),
+      closes: (step) => sent(step, 'TimeRequest').map(({ dest }) => dest),
+      ticks: ({ slew }) => (slew === null ? unsynchronized : pollTicks),
+    });
+  const early = polls('without backoff at first', 4 * pollRetryTicks, pollRetryTicks);
+  return [containsTrueTime, polls('within its period', horizon, pollTicks), early];
 }

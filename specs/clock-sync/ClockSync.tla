@@ -19,6 +19,7 @@ CONSTANTS
     Error,        \* the error that a server states
     Drift,        \* the oscillator gains or loses at most 1 tick in Drift
     Slew,         \* slewing corrects 1 tick in Slew
+    MaxAge,       \* a sample may give way to a worse one this much newer
     MaxTime, MaxEpoch, MaxPoll,     \* bounds; MaxPoll is for each epoch
     None
 
@@ -120,13 +121,20 @@ Steered(target) ==
     [since |-> local, target |-> target,
      offset |-> IF slew = None THEN target ELSE Correction]
 
+\* Sample x is too old, or contradicts the newer y.  Its server may have been
+\* wrong, and repaired since.
+Outdates(y, x) ==
+    \/ y.sent >= x.sent + MaxAge
+    \/ y.sent > x.sent /\ (Latest(y) < Earliest(x) \/ Latest(x) < Earliest(y))
+
 ReceiveReply(m) ==
     LET known == {x \in samples : x.server = m.source}
         sampled == (samples \ known) \cup {SampleOf(m)}
         i == Intersection(sampled)
     IN /\ up
        /\ IsCurrent(m)
-       /\ \A x \in known : Distance(SampleOf(m)) <= Distance(x)
+       /\ \A x \in known :
+              Distance(SampleOf(m)) <= Distance(x) \/ Outdates(SampleOf(m), x)
        /\ samples' = sampled
        /\ slew' = IF i = None THEN slew
                   ELSE Steered(((i.earliest + i.latest) \div 2) - local)
@@ -201,11 +209,13 @@ SlewRateBoundProp ==
                IN (reading'.time - reading.time) - passed \in (-most)..most
       ]_vars
 
-\* A reply never makes the bound of its server worse.
+\* A reply never makes the bound of a correct server worse, unless it
+\* replaces a sample that is too old.
 SyncNeverWidensProp ==
     [][oscillator' = oscillator =>
           \A x \in samples, y \in samples' :
-              x.server = y.server => Distance(y) <= Distance(x)]_vars
+              x.server = y.server /\ x.server \notin Falseticker =>
+                  Distance(y) <= Distance(x) \/ y.sent >= x.sent + MaxAge]_vars
 
 \* The clock is eventually synchronized, and stays so.
 EventuallySynchronizedProp == <>[](reading # None)

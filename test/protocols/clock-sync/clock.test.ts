@@ -36,7 +36,6 @@ test('a sample contains the true time when events fall between ticks, as on real
   const rates = fc.constantFrom(0.75, 1, 1.25);
   const property = fc.property(durations, rates, ([start, out, back, age], rate) => {
     const local = (real: number): number => Math.floor(real * rate);
-    const envelope = { type: 'TimeReply', source: 't1', dest: 'c', epoch: 1, error: 0 } as const;
     const reply = { ...envelope, origin: local(start), time: Math.floor(start + out) };
     const real = start + out + back + age;
     const { earliest, latest } = intervalOf(sampleOf(reply, local(real - age)), local(real), 4);
@@ -45,20 +44,35 @@ test('a sample contains the true time when events fall between ticks, as on real
   fc.assert(property, seeded);
 });
 
+const settings = clockSettings({ timeServers });
+const envelope = { type: 'TimeReply', source: 't1', dest: 'c', epoch: 1, error: 0 } as const;
+
 test.each([
-  [[0], 'pollRetryTicks'],
-  [[0, 0], 'pollTicks'],
-  [[0, 0, 200], 'pollRetryTicks'],
-] as const)('after two servers in turn report %j, the period is %s', (times, period) => {
-  const settings = clockSettings({ timeServers });
-  const envelope = { type: 'TimeReply', dest: 'c', epoch: 1, error: 0, origin: 0 } as const;
+  [[0], 0, 20],
+  [[0], 400, 100],
+  [[0], 60_000, 3_000],
+  [[0, 0], 0, 3_000],
+  [[0, 0, 200], 0, 20],
+])('after two servers in turn report %j, the period at %i is %i', (times, now, ticks) => {
   let clock = newClock('c', 1);
   for (const [index, time] of times.entries()) {
-    const reply = { ...envelope, source: `t${1 + (index % 2)}`, time };
+    const reply = { ...envelope, source: `t${1 + (index % 2)}`, origin: 0, time };
     clock = receiveReply(settings, clock, { reply, monotonic: 0 }) ?? clock;
   }
-  const timer = poll(settings, clock, 0).effects.find((effect) => effect.kind === 'setTimer');
-  expect(timer?.ticks).toBe(settings[period]);
+  expect(poll(settings, clock, now).effects.at(-1)).toMatchObject({ ticks });
+});
+
+test.each([
+  [100, 1],
+  [5, 8],
+])('a fast sample that is wrong by %i gives way to a slow one after %i polls', (time, polls) => {
+  const samples = new Map([['t1', sampleOf({ ...envelope, origin: 0, time }, 0)]]);
+  const isTaken = [polls - 1, polls].map((count) => {
+    const origin = count * settings.pollTicks;
+    const slow = { reply: { ...envelope, origin, time: origin + 20 }, monotonic: origin + 40 };
+    return receiveReply(settings, { ...newClock('c', 1), samples }, slow) !== undefined;
+  });
+  expect(isTaken).toEqual([false, true]);
 });
 
 test.each([

@@ -4,7 +4,15 @@ import { mapValues, withEntry, without } from '../lib/collections/sorted-map.ts'
 import { sortedSet, withElement, withoutElement } from '../lib/collections/sorted-set.ts';
 import { persist } from '../lib/effects.ts';
 import type { NodeId, Step } from '../protocol.ts';
-import type { BrokerEffect, BrokerRecord, GroupRecord, Position, Setting } from './message.ts';
+import type {
+  BrokerEffect,
+  BrokerRecord,
+  GroupRecord,
+  Position,
+  Receipt,
+  Setting,
+  Subscribed,
+} from './message.ts';
 import { emptyQueue, indexed, type Queue, type QueueData, queueAfter } from './queue.ts';
 
 export interface Partition {
@@ -32,6 +40,8 @@ export interface Broker {
   readonly groups: ReadonlyMap<string, ConsumerGroup>;
   /** The last stored request of each producer. For an append it has the position, so that the reply can be repeated. */
   readonly requests: RequestTable<number | (Position & { readonly number: number })>;
+  /** The last delivery to each consumer. It is volatile: without it, a repeated poll only wastes an attempt. */
+  readonly delivered: ReadonlyMap<NodeId, Receipt>;
 }
 
 /** Replaces all records before it. Snapshots of a broker without topics may lack `topics` and `groups`. */
@@ -79,7 +89,16 @@ export function write(
 
 export function restored(setting: Setting, records: readonly (BrokerRecord | Snapshot)[]): Broker {
   const none = new Map<string, never>();
-  const empty: Broker = { setting, queues: none, topics: none, groups: none, requests: none };
+  // Older data folders begin without such a record. Their subscriptions were fixed, so the first one applies.
+  const { subscriptions } = records.find((record) => record.type === 'subscribed') ?? setting;
+  const empty: Broker = {
+    setting: { ...setting, subscriptions },
+    queues: none,
+    topics: none,
+    groups: none,
+    requests: none,
+    delivered: none,
+  };
   return records.reduce(withRecord, empty);
 }
 
@@ -94,6 +113,8 @@ function withRecord(state: Broker, record: BrokerRecord | Snapshot): Broker {
       const { type: _, queues, ...others } = record;
       return { ...state, ...others, queues: mapValues(queues, indexed) };
     }
+    case 'subscribed':
+      return withSubscriptions(state, record);
     case 'appended': {
       const { topic, partition, offset, body, producer, request: number } = record;
       const bodies = withEntry(partitionOf(state, topic, partition).bodies, offset, body);
@@ -116,6 +137,18 @@ function withRecord(state: Broker, record: BrokerRecord | Snapshot): Broker {
       return { ...next, requests: recordRequest(state.requests, record.producer, record.request) };
     }
   }
+}
+
+/** A new group begins at the oldest messages that its topic retains. */
+function withSubscriptions(state: Broker, { subscriptions }: Subscribed): Broker {
+  let { groups } = state;
+  for (const [group, topic] of subscriptions) {
+    const partitions = state.topics.get(topic);
+    if (state.setting.subscriptions.has(group) || partitions === undefined) continue;
+    const committed = mapValues(partitions, ({ end, bodies }) => end - bodies.size);
+    groups = withEntry(groups, group, { ...emptyGroup, committed });
+  }
+  return { ...state, groups, setting: { ...state.setting, subscriptions } };
 }
 
 function groupAfter(group: ConsumerGroup, record: GroupRecord): ConsumerGroup {

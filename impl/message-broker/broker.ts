@@ -7,13 +7,18 @@ import {
   restored,
   type Snapshot,
   snapshotOf,
+  write,
 } from './broker-state.ts';
-import type { BrokerEffect, BrokerRecord, Message, Setting } from './message.ts';
+import type { BrokerEffect, BrokerRecord, Message, Setting, Subscribed } from './message.ts';
 import {
   acknowledge,
+  type Discard,
+  deliverAgain,
+  discard,
   expire,
   extend,
   giveBack,
+  peek,
   type Redrive,
   receive,
   redrive,
@@ -27,7 +32,9 @@ function serve(state: Broker, message: Message): BrokerStep {
     case 'Send':
       return send(state, message);
     case 'Receive':
-      return receive(state, message);
+      return deliverAgain(state, message) ?? receive(state, message);
+    case 'Peek':
+      return peek(state, message);
     case 'Acknowledge':
       return acknowledge(state, message.held);
     case 'GiveBack':
@@ -64,9 +71,13 @@ function timersOf(state: Broker): readonly BrokerEffect[] {
   return [...timeouts, ...sessions];
 }
 
+function lastSubscribed(records: readonly (BrokerRecord | Snapshot)[]): readonly Subscribed[] {
+  return records.filter((record) => record.type === 'subscribed').slice(-1);
+}
+
 export type BrokerProgram = Required<
   Pick<
-    Program<Broker, Message, BrokerRecord | Snapshot, never, Redrive, BrokerEffect>,
+    Program<Broker, Message, BrokerRecord | Snapshot, never, Redrive | Discard, BrokerEffect>,
     'start' | 'receive' | 'timeout' | 'input' | 'compacted'
   >
 >;
@@ -75,11 +86,22 @@ export function brokerProgram(setting: Setting): BrokerProgram {
   return {
     start(_self, records) {
       const state = restored(setting, records);
-      return { state, effects: timersOf(state) };
+      const { subscriptions } = setting;
+      const stored = lastSubscribed(records)[0]?.subscriptions ?? new Map();
+      for (const [group, topic] of stored)
+        if (subscriptions.get(group) !== topic)
+          throw new RangeError(`subscriptions must keep the group ${group} at the topic ${topic}`);
+      if (stored.size === subscriptions.size) return { state, effects: timersOf(state) };
+      const step = write(state, { type: 'subscribed', subscriptions });
+      return { ...step, effects: [...step.effects, ...timersOf(state)] };
     },
     receive: serve,
     timeout,
-    input: redrive,
-    compacted: (_self, records) => [snapshotOf(restored(setting, records))],
+    input: (state, input) =>
+      input.type === 'discard' ? discard(state, input) : redrive(state, input),
+    compacted: (_self, records) => [
+      snapshotOf(restored(setting, records)),
+      ...lastSubscribed(records),
+    ],
   };
 }

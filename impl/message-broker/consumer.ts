@@ -28,14 +28,14 @@ type ConsumerStep = Step<Consumer, BrokerEffect> | undefined;
 /** Becomes idle and asks for a message, after the given effects. */
 function poll(state: Consumer, ...first: readonly BrokerEffect[]): Step<Consumer, BrokerEffect> {
   const { self: source, queue, setting } = state;
-  const request = send({ type: 'Receive', source, dest: setting.broker, queue });
+  const request = send({ type: 'Receive', source, dest: setting.broker, queue, after: state.last });
   return {
     state: { ...state, work: undefined },
     effects: [...first, request, setTimer('ask', ticksOf(setting).ask)],
   };
 }
 
-/** A consumer that has polled twice can get two messages. It leaves the second one to its visibility timeout. */
+/** A busy consumer ignores a delivery. Its next poll gets that one again. */
 function begin(state: Consumer, work: Delivery): ConsumerStep {
   if (work.queue !== state.queue) return undefined;
   if (state.work !== undefined || work.receipt <= state.last) return undefined;

@@ -10,7 +10,7 @@ import type { NodeId, Protocol } from '../protocol.ts';
 import { type BrokerProgram, brokerProgram } from './broker.ts';
 import { type ConsumerProgram, consumerProgram } from './consumer.ts';
 import { type MemberProgram, memberProgram } from './member.ts';
-import { defaultTopicOptions, type Setting, type TopicOptions } from './message.ts';
+import { defaultTopicOptions, type Setting, type TopicOptions, ticksOf } from './message.ts';
 import { type ProducerProgram, producerProgram } from './producer.ts';
 import { messageBrokerShapes } from './shapes.ts';
 
@@ -37,7 +37,10 @@ export function messageBroker(parties: Parties): Protocol<MessageBrokerProgram> 
   const setting = { ...defaultTopicOptions, ...given };
   const { receivesMax, quota, partitions, backlogMax, fetchMax, ticks } = setting;
   checkPositive({ receivesMax, quota, partitions, backlogMax, fetchMax, ...ticks });
-  for (const weight of setting.weights?.values() ?? []) checkPositive({ weight });
+  for (const weight of setting.weights?.values() ?? [])
+    checkPositive({ 'each of weights': weight });
+  const { heartbeat, session } = ticksOf(setting);
+  if (heartbeat >= session) throw new RangeError('ticks.heartbeat must be less than ticks.session');
   for (const group of members.values())
     if (!setting.subscriptions.has(group))
       throw new RangeError(`the consumer group ${group} has no subscription`);
@@ -55,11 +58,12 @@ export function messageBroker(parties: Parties): Protocol<MessageBrokerProgram> 
     checked,
     { ...parties, ...setting, numbersAtOnce: blockOf(numbersAtOnce) },
     {
-      fixed: ['partitions', 'broker', 'subscriptions', 'numbersAtOnce'],
+      fixed: ['partitions', 'broker', 'numbersAtOnce'],
       changeable: [
         'producers',
         'consumers',
         'members',
+        'subscriptions',
         'receivesMax',
         'quota',
         'weights',

@@ -25,6 +25,15 @@ export type Operation =
   | (QueueMessage & { readonly type: 'send' })
   | (TopicMessage & { readonly type: 'append' });
 
+/** Reads the first dead letter of a queue whose number is above `after`. */
+export interface Peek {
+  readonly type: 'peek';
+  readonly queue: string;
+  readonly after: number;
+}
+
+export type DeadLetter = QueueMessage & MessageId;
+
 /** A message keeps its number in its queue for ever. */
 export interface MessageId {
   readonly queue: string;
@@ -69,7 +78,7 @@ const defaultTicks: Ticks = {
 };
 
 export interface TopicOptions {
-  /** The topic of each consumer group. Only these topics exist. */
+  /** The topic of each consumer group. Only these topics exist. A restart may add groups, but not remove or change one. */
   readonly subscriptions: ReadonlyMap<string, string>;
   /** The number of partitions of each topic. */
   readonly partitions: number;
@@ -110,8 +119,10 @@ export type Message =
   | Of<'Append', TopicMessage & { request: number }>
   | Of<'Sent', { request: number }>
   | Of<'Appended', Position & { request: number }>
-  /** Repeated until there is a message. */
-  | Of<'Receive', { queue: string }>
+  | Of<'Peek', { request: number; queue: string; after: number }>
+  | Of<'Peeked', { request: number; letter: DeadLetter | null }>
+  /** Repeated until there is a message. `after` is the last receipt that the consumer accepted, and makes the poll idempotent. */
+  | Of<'Receive', { queue: string; after?: number }>
   | Of<'Deliver', { delivery: Delivery }>
   /** `GiveBack` is a negative acknowledgement. These have no reply: if one is lost, the message is delivered again. */
   | Of<'Acknowledge', { held: Receipt }>
@@ -136,8 +147,8 @@ interface Request {
 export type QueueRecord =
   | ({ readonly type: 'sent'; readonly letter: QueueMessage } & Request)
   | ({ readonly type: 'received' | 'acknowledged' } & Receipt)
-  /** Visible again; moved to the dead-letter queue; moved back from there. */
-  | ({ readonly type: 'returned' | 'put aside' | 'redriven' } & MessageId);
+  /** Visible again; moved to the dead-letter queue; moved back from there; deleted there. */
+  | ({ readonly type: 'returned' | 'put aside' | 'redriven' | 'discarded' } & MessageId);
 
 export type AppendRecord = Request &
   Position & { readonly type: 'appended'; readonly topic: string; readonly body: string };
@@ -149,8 +160,11 @@ export type GroupRecord = { readonly group: string } & (
   | ({ readonly type: 'committed'; readonly member: NodeId } & Position)
 );
 
+/** All subscriptions from here on. Retention depends on them, so they are part of the log. */
+export type Subscribed = Pick<TopicOptions, 'subscriptions'> & { readonly type: 'subscribed' };
+
 /** The broker writes one record for each action. */
-export type BrokerRecord = QueueRecord | AppendRecord | GroupRecord;
+export type BrokerRecord = QueueRecord | AppendRecord | GroupRecord | Subscribed;
 
 /** Stands for the work that a queue's consumer did for a delivery. */
 export type Processed = Delivery & { readonly type: 'processed' };

@@ -1,9 +1,11 @@
 /** The broker's actions on queues. Each is durable before anything is sent, so a restart knows which messages are in flight. */
 import { isNewRequest } from '../lib/client/request-table.ts';
+import { entriesFrom, withEntry } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, send as sendMessage, setTimer } from '../lib/effects.ts';
 import { type Broker, type BrokerStep, queueOf, write } from './broker-state.ts';
 import {
   type BrokerEffect,
+  type DeadLetter,
   type MessageId,
   type MessageOf,
   type Receipt,
@@ -27,18 +29,30 @@ export function send(state: Broker, message: MessageOf<'Send'>): BrokerStep {
 }
 
 /** @spec MessageBroker!Receive */
-export function receive(state: Broker, { source: dest, queue }: MessageOf<'Receive'>): BrokerStep {
+export function receive(state: Broker, poll: MessageOf<'Receive'>): BrokerStep {
+  const { source: dest, queue, after } = poll;
   const { setting } = state;
   const message = nextOf(queueOf(state, queue), setting);
   if (message === undefined) return undefined;
   const { number, body } = message;
   const held = { queue, number, receipt: queueOf(state, queue).receipts + 1 };
   return write(
-    state,
+    after === undefined ? state : { ...state, delivered: withEntry(state.delivered, dest, held) },
     { type: 'received', ...held },
     startTimeout(state, held),
     sendMessage({ type: 'Deliver', source: setting.broker, dest, delivery: { ...held, body } }),
   );
+}
+
+/** A poll that has not seen the consumer's last delivery gets that one again, as with SQS's `ReceiveRequestAttemptId`. */
+export function deliverAgain(state: Broker, poll: MessageOf<'Receive'>): BrokerStep {
+  const { source: dest, dest: source, queue, after = Infinity } = poll;
+  const held = state.delivered.get(dest);
+  if (held?.queue !== queue || held.receipt <= after) return undefined;
+  const body = inFlight(state, held)?.body;
+  if (body === undefined) return undefined;
+  const delivery = { ...held, body };
+  return { state, effects: [sendMessage({ type: 'Deliver', source, dest, delivery })] };
 }
 
 /** The newest receipt is valid even after the timeout: the work is done, and no other consumer has the message.
@@ -91,6 +105,32 @@ export interface Redrive extends MessageId {
 export function redrive(state: Broker, { queue, number }: Redrive): BrokerStep {
   if (messageOf(state, { queue, number })?.place !== 'dead') return undefined;
   return write(state, { type: 'redriven', queue, number });
+}
+
+/** An operator's input. */
+export interface Discard extends MessageId {
+  readonly type: 'discard';
+}
+
+/** Deletes a dead letter, which frees its place in the tenant's quota.
+ *  @spec MessageBroker!Discard */
+export function discard(state: Broker, { queue, number }: Discard): BrokerStep {
+  if (messageOf(state, { queue, number })?.place !== 'dead') return undefined;
+  return write(state, { type: 'discarded', queue, number });
+}
+
+export function peek(state: Broker, message: MessageOf<'Peek'>): BrokerStep {
+  const { source: dest, dest: source, request, queue, after } = message;
+  const letter = deadLetterFrom(state, { queue, number: after + 1 });
+  return { state, effects: [sendMessage({ type: 'Peeked', source, dest, request, letter })] };
+}
+
+function deadLetterFrom(state: Broker, { queue, number: first }: MessageId): DeadLetter | null {
+  for (const [number, message] of entriesFrom(queueOf(state, queue).messages, first)) {
+    const { place, tenant, group, body } = message;
+    if (place === 'dead') return { queue, number, tenant, group, body };
+  }
+  return null;
 }
 
 function timerOf({ queue, number }: MessageId): string {

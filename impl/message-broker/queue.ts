@@ -83,6 +83,7 @@ export function queueAfter(queue: Queue, record: QueueRecord, setting: Setting):
       return added({ ...others, receipts: receipt, turns }, taken);
     }
     case 'acknowledged':
+    case 'discarded':
       return others;
     case 'returned':
       return added(others, { ...message, place: 'waiting' });

@@ -42,6 +42,7 @@ export function produce(state: Broker, message: MessageOf<'Append'>): BrokerStep
 
 /** @spec ConsumerGroup!Join */
 export function join(state: Broker, message: MessageOf<'Join'>): BrokerStep {
+  if (!state.setting.subscriptions.has(message.group)) return undefined;
   const id = { group: message.group, member: message.source };
   const { members, ready, generation } = groupOf(state, id.group);
   const session = startSession(state, id);

@@ -144,7 +144,8 @@ function queueProblem(world: World): Problem {
 
 function backlogOf(messages: readonly Logged[], of: Pick<Logged, 'queue' | 'tenant'>) {
   return messages.filter(
-    ({ queue, tenant, place }) => queue === of.queue && tenant === of.tenant && place !== 'done',
+    ({ queue, tenant, place }) =>
+      queue === of.queue && tenant === of.tenant && place !== 'done' && place !== 'discarded',
   );
 }
 

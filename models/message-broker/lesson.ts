@@ -6,7 +6,9 @@ import { appendedIn, messagesIn } from './log.ts';
 const tones = { waiting: 'pending', taken: 'solid', dead: 'bad', done: 'faint' } as const;
 
 function queues(world: World): Widget {
-  const messages = messagesIn(world).filter(({ place }) => place !== 'done');
+  const messages = messagesIn(world).filter(
+    ({ place }) => place !== 'done' && place !== 'discarded',
+  );
   const rows = [...new Set(messagesIn(world).map(({ queue }) => queue))].flatMap((name) =>
     (['waiting', 'taken', 'dead'] as const).map((place) => ({
       label: name,

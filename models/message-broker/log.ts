@@ -15,7 +15,7 @@ export interface Logged extends QueueMessage {
   readonly number: number;
   readonly producer: NodeId;
   readonly request: number;
-  readonly place: 'waiting' | 'taken' | 'dead' | 'done';
+  readonly place: 'waiting' | 'taken' | 'dead' | 'done' | 'discarded';
   readonly receives: number;
   /** The receipts of all its deliveries, the newest last. */
   readonly receipts: readonly number[];
@@ -67,22 +67,20 @@ export function messagesAfter(
   );
 }
 
+const places = {
+  acknowledged: 'done',
+  returned: 'waiting',
+  'put aside': 'dead',
+  discarded: 'discarded',
+} as const;
+
 function changeOf(
   { receives, receipts }: Logged,
   record: Exclude<QueueRecord, { readonly type: 'sent' }>,
 ): Partial<Logged> {
-  switch (record.type) {
-    case 'received':
-      return { place: 'taken', receives: receives + 1, receipts: [...receipts, record.receipt] };
-    case 'acknowledged':
-      return { place: 'done' };
-    case 'returned':
-      return { place: 'waiting' };
-    case 'put aside':
-      return { place: 'dead' };
-    case 'redriven':
-      return { place: 'waiting', receives: 0 };
-  }
+  if (record.type === 'redriven') return { place: 'waiting', receives: 0 };
+  if (record.type !== 'received') return { place: places[record.type] };
+  return { place: 'taken', receives: receives + 1, receipts: [...receipts, record.receipt] };
 }
 
 type Placed = Pick<Logged, 'queue' | 'tenant' | 'group' | 'number' | 'place'>;

@@ -32,6 +32,7 @@ const spec = defineSignature({
     GiveBack: ['m', 'receipt'],
     Expire: ['m'],
     Redrive: ['m'],
+    Discard: ['m'],
   },
 });
 type Action = ActionOf<typeof spec>;
@@ -91,6 +92,8 @@ function actionOf(record: QueueRecord | Processed, { event, after }: MappingCont
       return ['Acknowledge', record.number, ordinalOf(firstQueue(after), record)];
     case 'redriven':
       return ['Redrive', record.number];
+    case 'discarded':
+      return ['Discard', record.number];
     default: {
       const message = event.type === 'deliver' ? (event.message as Message) : undefined;
       if (message?.type !== 'GiveBack') return ['Expire', record.number];

@@ -49,6 +49,7 @@ export const model = defineModel({
     'Yanacek, Avoiding insurmountable queue backlogs, Amazon Builders Library',
     'Shreedhar and Varghese, Efficient Fair Queueing using Deficit Round Robin, SIGCOMM 1995',
   ],
+  revisions: [{ change: 'a repeated poll gets the same delivery, and subscriptions are stored' }],
   recorded,
   configs: [
     'MCMessageBroker.cfg',
@@ -100,7 +101,10 @@ export const model = defineModel({
     eventsMax: 150,
     settled,
   },
-  run: { workload: anything(300) },
+  run: {
+    workload: anything(300),
+    examples: [{ node: 'alice', operation: { type: 'peek', queue: 'jobs', after: 0 } }],
+  },
   refine: {
     ...refine,
     config: 'MCMessageBrokerRefine.cfg',
@@ -153,7 +157,7 @@ export const model = defineModel({
       protocol: refinedGroups,
       workload: once(['g1', 'g2']),
       symmetric: [['alice', 'bob']],
-      waived: { Handle: { edges: 18, why: onlyForward } },
+      waived: { Handle: { edges: 22, why: onlyForward } },
     },
   ],
   condition: atLeastOnce,

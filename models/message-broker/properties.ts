@@ -88,7 +88,12 @@ export const stepProperties = [
     const isFull = message.request > last && (log?.bodies.size ?? 0) >= setting.backlogMax;
     return sent(step, 'Appended').length === 1 || message.request < last || isFull;
   }),
-  on('Receive', 'a poll gets the oldest deliverable message of a tenant', (step, { queue }) => {
+  on('Receive', 'a poll gets its unseen delivery, or the oldest of a tenant', (step, poll) => {
+    const { queue, source, after = 0 } = poll;
+    const last = step.before.delivered.get(source)?.receipt ?? 0;
+    const held = messagesOf(step.before, queue).find(({ receipt }) => receipt === last);
+    if (last > after && held?.place === 'taken')
+      return sent(step, 'Deliver')[0]?.delivery.receipt === last;
     const candidates = deliverable(messagesOf(step.before, queue));
     const number = sent(step, 'Deliver')[0]?.delivery.number;
     const { tenant } = candidates.find((one) => one.number === number) ?? candidates[0] ?? {};

@@ -1,7 +1,6 @@
 /** The clusters in which the broker is checked. */
 
-import type { Protocol } from 'lockstep/model';
-import { withSetup } from 'lockstep/model';
+import { type Protocol, withSetup } from 'lockstep/model';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Ticks } from '../../impl/message-broker/message.ts';
 import { messageBroker } from '../../impl/message-broker/message-broker.ts';

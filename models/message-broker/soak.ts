@@ -125,7 +125,7 @@ export const soak = defineSoak<Cluster, Setbacks>({
         }),
     },
   ],
-  stress: { build: messageBroker },
+  stress: { extended: true, build: messageBroker },
   bounds: {
     // A lost delivery or acknowledgement costs a visibility timeout, and a lost member a rebalance.
     recoveryTicks: (cluster) => rebalanceTicks(cluster) + roomTicks(cluster),

@@ -1,10 +1,9 @@
 /** The timeouts that consumers rely on. The specifications let them expire at any moment. */
-
-import type { TimedStep } from 'lockstep/model';
 import {
   type NodeChecks,
   type NotBeforeRule,
   notBefore,
+  type TimedStep,
   timerBounds,
   within,
 } from 'lockstep/model';

@@ -40,14 +40,16 @@ function callsFor(world: World, client: string): readonly Event[] {
   return [...(uses === 'topics' ? [] : sends), ...(uses === 'queues' ? [] : appends)];
 }
 
-/** Producers send and append, work fails or takes longer, and an operator redrives messages, dead or not. */
+/** Producers send and append, work fails or takes longer, and an operator redrives or discards messages, dead or not. */
 export function anything(callsMax: number) {
   return (world: World): readonly Event[] => [
     ...freeClients(world, callsMax).flatMap((client) => callsFor(world, client)),
     ...working(world).flatMap((node) => [fail(node), takeLonger(node)]),
     ...stored(world)
       .filter(({ place }) => place === 'dead' || place === 'taken')
-      .map(({ number, queue }) => redrive(number, queue)),
+      .flatMap(({ number, queue }) =>
+        ['redrive', 'discard'].map((type) => input('broker', { type, queue, number })),
+      ),
     ...giveUpAfter(world, 40),
   ];
 }

@@ -23,6 +23,8 @@ ManyGroups == {
     "noisy g1", "noisy g2", "noisy alice", "noisy bob",
     "quiet g1", "quiet g2", "quiet carol"}
 
+NoDiscard(m) == FALSE
+
 \* Without crashes a consumer either does the work or gives it back.
 GiveBackUndone(m, receipt) ==
     /\ messages[m].place = "taken"

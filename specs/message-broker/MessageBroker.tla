@@ -33,7 +33,7 @@ vars == <<messages, processed>>
 Message ==
     [request  : Request,
      group    : Group,
-     place    : {"waiting", "taken", "dead", "done"},
+     place    : {"waiting", "taken", "dead", "done", "discarded"},
      receives : Nat,    \* attempts since it was sent or redriven
      receipt  : Nat]    \* the newest receipt; 0: none
 
@@ -89,7 +89,7 @@ Handle(m, receipt) ==
 \* Only the newest receipt counts.  It still does after the timeout, until the
 \* message is received again.
 Acknowledge(m, receipt) ==
-    /\ messages[m].place # "done"
+    /\ messages[m].place \notin {"done", "discarded"}
     /\ receipt = messages[m].receipt
     /\ <<m, receipt>> \in processed
     /\ messages' = [messages EXCEPT ![m].place = "done"]
@@ -117,6 +117,12 @@ Expire(m) ==
     /\ messages' = [messages EXCEPT ![m].place = AfterFailure(m)]
     /\ UNCHANGED processed
 
+\* An operator deletes a dead letter.  For AtLeastOnce it stays dead.
+Discard(m) ==
+    /\ messages[m].place = "dead"
+    /\ messages' = [messages EXCEPT ![m].place = "discarded"]
+    /\ UNCHANGED processed
+
 \* An operator redrives a dead letter.  It keeps its place in its group.
 Redrive(m) ==
     /\ messages[m].place = "dead"
@@ -134,7 +140,7 @@ Next ==
             \/ Acknowledge(m, receipt)
             \/ GiveBack(m, receipt)
         \/ Expire(m)
-        \/ Redrive(m)
+        \/ Redrive(m) \/ Discard(m)
 
 Spec == Init /\ [][Next]_vars
 
@@ -151,7 +157,7 @@ OneStateInv ==
     \A m, other \in Number :
         messages[m].request = messages[other].request => m = other
 
-\* No message is gone before its work is done.
+\* No message is acknowledged before its work is done.
 NoLossInv ==
     \A m \in Number :
         messages[m].place = "done" => \E work \in processed : work[1] = m
@@ -186,14 +192,14 @@ SettlesProp ==
         (\E m \in Number : messages[m].request = request)
             ~> (\E m \in Number :
                     /\ messages[m].request = request
-                    /\ messages[m].place \in {"done", "dead"})
+                    /\ messages[m].place \in {"done", "dead", "discarded"})
 
 In(place) ==
     {messages[m].request : m \in {n \in Number : messages[n].place = place}}
 
 AtLeastOnce == INSTANCE AtLeastOnce WITH
     open <- In("waiting") \cup In("taken"),
-    dead <- In("dead"),
+    dead <- In("dead") \cup In("discarded"),
     done <- In("done"),
     processed <- {messages[work[1]].request : work \in processed}
 

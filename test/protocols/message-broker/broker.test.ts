@@ -1,7 +1,7 @@
-/** The broker's options, and its older snapshots. */
+/** The broker's options, its older snapshots, and the reading of dead letters. */
 
 import { expect, test } from 'vitest';
-import { arrive, createWorld } from '../../../harness/model-api.ts';
+import { arrive, call, createWorld, timer } from '../../../harness/model-api.ts';
 import { brokerProgram } from '../../../impl/message-broker/broker.ts';
 import type { Broker } from '../../../impl/message-broker/broker-state.ts';
 import { consumerProgram } from '../../../impl/message-broker/consumer.ts';
@@ -46,6 +46,8 @@ test('options have their documented defaults, and invalid ones are refused', () 
       [{ backlogMax: 0 }, 'backlogMax'],
       [{ fetchMax: 0 }, 'fetchMax'],
       [{ ticks: { visibility: 0 } }, 'visibility'],
+      [{ quota: 0.5 }, 'quota'],
+      [{ ticks: { heartbeat: 45 } }, 'less than ticks.session'],
       [{ weights: new Map([['noisy', 0]]) }, 'weight'],
       [{ members: new Map([['grace', 'billing']]) }, 'has no subscription'],
       [{ producers: ['broker'] }, 'two nodes have one name'],
@@ -62,4 +64,30 @@ test('a consumer that is restarted for another queue takes the deliveries of tha
     program.receive(state, { type: 'Deliver', delivery: { queue, receipt } } as never) !==
     undefined;
   expect([takes('new', 1), takes('old', 10)]).toEqual([true, false]);
+});
+
+test('peek returns the next dead letter', () => {
+  const broker = messageBroker({ ...smallest, quota: 2, consumers: new Map([['dave', 'jobs']]) });
+  const peek = (after: number) => call('alice', { type: 'peek', queue: 'jobs', after });
+  const peeks = [0, 1].flatMap((after) => [peek(after), ...arrive('Peek', 'Peeked')]);
+  const moves = [...sends, ...arrive('Receive'), timer('broker', '1 jobs'), ...peeks];
+  const outcomes = playedOrThrow(createWorld(broker), moves).world.history.map((op) => op.outcome);
+  expect(outcomes.slice(2)).toMatchObject([{ output: { number: 1, body: 'a' } }, { output: null }]);
+});
+
+test('a restart may add a group, which begins at the oldest retained message, but not drop one', () => {
+  const of = (...groups: string[]) => ({ subscriptions: new Map(groups.map((one) => [one, 't'])) });
+  const records = [
+    ...[0, 1].map((offset) => ({ type: 'appended', topic: 't', partition: 0, offset })),
+    { type: 'committed', group: 'old', partition: 0, offset: 1 },
+    { type: 'subscribed', ...of('old') },
+  ] as BrokerRecord[];
+  const start = (options: object) =>
+    brokerProgram({ ...defaultTopicOptions, ...smallest, ...options }).start(
+      '',
+      records,
+      new Map(),
+    );
+  expect(start(of('old', 'new')).state.groups.get('new')?.committed.get(0)).toBe(1);
+  expect(() => start(of('new'))).toThrow('subscriptions must keep the group old');
 });

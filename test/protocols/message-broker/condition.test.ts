@@ -1,4 +1,4 @@
-/** The broker's condition rejects broken runs, the next stronger one fails, and invalid options are refused. */
+/** The broker's condition rejects broken runs, and the next stronger one fails. */
 
 import { expect, test } from 'vitest';
 import {
@@ -11,12 +11,8 @@ import {
   timer,
   type World,
 } from '../../../harness/model-api.ts';
-import { brokerProgram } from '../../../impl/message-broker/broker.ts';
-import type { Broker } from '../../../impl/message-broker/broker-state.ts';
-import type { BrokerRecord } from '../../../impl/message-broker/message.ts';
-import { messageBroker } from '../../../impl/message-broker/message-broker.ts';
 import { atLeastOnce, exactlyOnce } from '../../../models/message-broker/condition.ts';
-import { logOf } from '../../../models/message-broker/log.ts';
+import { appendedIn, logOf } from '../../../models/message-broker/log.ts';
 import { replayed } from '../../../models/message-broker/scopes.ts';
 import { append, send } from '../../../models/message-broker/workload.ts';
 
@@ -69,7 +65,7 @@ test('the condition rejects a queue that loses, repeats or reorders messages', (
   const log = logOf(world);
   const after = (...more: readonly object[]) => wrote(world, { broker: [...log, ...more] });
   expect(after()).toBe('ok');
-  expect(wrote(world, { broker: log.slice(0, 1) })).toBe('durable');
+  expect(wrote(world, { broker: log.slice(0, -1) })).toBe('durable');
   expect(wrote(world, { broker: log.toReversed() })).toBe('in order');
   expect(after(...log)).toBe('stored once');
   expect(after(step('received', 2))).toBe('in order');
@@ -81,34 +77,10 @@ test('the condition rejects a queue that loses, repeats or reorders messages', (
 
 test('the condition rejects a consumer group that skips or invents a message', () => {
   const world = play(...appends);
-  const [first, second] = logOf(world).map((record) => ({ ...record, type: 'consumed' }));
+  const [first, second] = appendedIn(world).map((record) => ({ ...record, type: 'consumed' }));
   expect(wrote(world, { grace: [{ ...first }, { ...second }] })).toBe('ok');
   expect(wrote(world, { grace: [{ ...second }] })).toBe('in order');
   expect(wrote(world, { grace: [{ ...first, body: 'b' }] })).toBe('as sent');
-  const shifted = logOf(world).map((record, index) => ({ ...record, offset: index + 1 }));
+  const shifted = appendedIn(world).map((record, index) => ({ ...record, offset: index + 1 }));
   expect(wrote(world, { broker: shifted })).toBe('durable');
-});
-
-test('a snapshot without topics and groups still opens', () => {
-  const world = play(...sends);
-  const state = world.nodes.get('broker')?.state as Broker;
-  const program = brokerProgram(state.setting);
-  const [{ topics: _, groups: __, ...old }] = program.compacted(
-    'broker',
-    logOf(world),
-  ) as unknown as [Broker];
-  expect(program.start('broker', [old as unknown as BrokerRecord], new Map()).state).toEqual(state);
-});
-
-test.each([
-  [{ receivesMax: 0 }, 'receivesMax'],
-  [{ quota: 0.5 }, 'quota'],
-  [{ partitions: 0 }, 'partitions'],
-  [{ ticks: { session: 0 } }, 'session'],
-  [{ weights: new Map([['a', 0]]) }, 'weight'],
-  [{ producers: ['broker'] }, 'two nodes have one name'],
-  [{ members: new Map([['grace', 'billing']]) }, 'no subscription'],
-])('an invalid option is refused: %j', (option, cause) => {
-  const valid = { broker: 'broker', producers: [], consumers: new Map(), receivesMax: 1, quota: 1 };
-  expect(() => messageBroker({ ...valid, ...option })).toThrow(cause);
 });

@@ -7,6 +7,7 @@ import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-nu
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, send, setTimer } from '../lib/effects.ts';
 import { murmur3 } from '../lib/hash/murmur3.ts';
+import { andThen } from '../lib/steps.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
@@ -160,7 +161,7 @@ export function retry(
   return budget === undefined ? undefined : startAttempt(state, call, budget, setting);
 }
 
-/** The attempt is slow. A hedge costs as much as a retry, or it would double the load of an overloaded service.
+/** The attempt is slow, or has failed. A hedge costs as much as a retry, or it would double the load of an overloaded service.
  *  @spec Hedging!Hedge */
 export function hedge(state: FrontState, before: OpenCall, setting: FrontSetting): FrontStep {
   const { plannedHedge } = before;
@@ -262,7 +263,14 @@ function receiveResponse(
   const call = key === undefined ? undefined : state.calls.get(key);
   if (call === undefined) return undefined;
   if (result.type === 'done') return win(state, call, { number, dest }, result);
-  return fail(state, call, { number, failure: result }, setting);
+  const failed = { number, failure: result };
+  if (call.plannedHedge === undefined || call.awaited[0]?.number !== number)
+    return fail(state, call, failed, setting);
+  // As in gRPC, the hedge of a failed attempt is sent at once. A retry would go to the same server again.
+  const hedged = hedge(state, call, setting);
+  return andThen({ ...hedged, effects: [...hedged.effects, ...cancelHedge(call)] }, (next) =>
+    fail(next, next.calls.get(call.key) as OpenCall, failed, setting),
+  );
 }
 
 export type FrontProgram = Program<FrontState, Message, BlockTaken, never, never, CallEffect>;

@@ -3,21 +3,26 @@
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type FrontProgram, frontProgram } from './front.ts';
 import type { Setting } from './message.ts';
+import type { Policy } from './policy.ts';
 import { type ServerProgram, serverProgram } from './server.ts';
 import { retryBudgetShapes } from './shapes.ts';
 
 export type RetryBudgetProgram = ClientProgram | FrontProgram | ServerProgram;
 
-/** Throws RangeError for invalid hedging options. */
+/** Throws RangeError for an invalid option. */
 export function retryBudget(setting: Setting): Protocol<RetryBudgetProgram> {
   checkHedging(setting);
-  const { clients, fronts, servers } = setting;
+  const { clients, fronts, servers, workTicks, queueMax, callsMax, seed } = setting;
+  checkPositive({ queueMax, callsMax });
+  checkNonNegative({ workTicks });
+  if (!Number.isFinite(seed)) throw new RangeError('seed must be a finite number');
+  for (const { policy } of fronts) checkPolicy(policy, workTicks);
   const programs = new Map<NodeId, RetryBudgetProgram>([
     ...clients.map((client) => [client, clientProgram(setting)] as const),
     ...fronts.map(({ node, policy }, index) => {
@@ -38,6 +43,14 @@ export function retryBudget(setting: Setting): Protocol<RetryBudgetProgram> {
       changeable: ['clients', 'fronts', 'workTicks', 'queueMax', 'callsMax', 'seed', 'hedging'],
     },
   );
+}
+
+function checkPolicy(policy: Policy, workTicks: number): void {
+  const { tryTicks, wayTicks, pauseTicks, pauseTicksMax, retryCost, budgetMax } = policy;
+  checkNonNegative({ tryTicks, wayTicks, pauseTicks, pauseTicksMax, retryCost, budgetMax });
+  if (tryTicks <= wayTicks || tryTicks < wayTicks + workTicks)
+    throw new RangeError('tryTicks must exceed wayTicks, by at least workTicks');
+  if (budgetMax < retryCost) throw new RangeError('budgetMax must be at least retryCost');
 }
 
 function checkHedging({ hedging, servers }: Setting): void {

@@ -6,12 +6,10 @@ import {
   setupOf,
   type World,
 } from 'lockstep/model';
-import { timerParts } from '../../impl/lib/timer-name.ts';
-import type { OpenCall } from '../../impl/retry-budget/front.ts';
-import { keyOf, type Message } from '../../impl/retry-budget/message.ts';
+import type { Message } from '../../impl/retry-budget/message.ts';
 import { cached } from '../lib/cached.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import { frontOf, lastPolicy, type Setup } from './scopes.ts';
+import { frontOf, keyIn, lastPolicy, type Setup } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'Hedging',
@@ -94,15 +92,20 @@ function actionsOf(context: MappingContext): readonly Action[] {
 function frontActions(context: MappingContext): readonly Action[] {
   const { event, before, after } = context;
   const [request] = sent(context, 'Request');
-  if (request !== undefined) {
+  const response = received(context, 'Response');
+  if (request !== undefined && response === undefined) {
     if (event.type !== 'timer') return [['Begin', request.body, request.dest]];
     return [[event.timer.startsWith('hedge ') ? 'Hedge' : 'Retry', request.body]];
   }
-  const call = callOf(context);
+  const call = frontOf(before)?.calls.get(keyIn(event, frontOf(before)));
   if (call === undefined) return [];
-  const response = received(context, 'Response');
   const attempt = response && historyOf(before).byNumber.get(response.number);
   if (response?.result.type === 'done') return [['Win', attempt]];
+  if (request !== undefined)
+    return [
+      ['Hedge', call.body],
+      ['Fail', attempt],
+    ];
   const close: readonly Action[] = frontOf(after)?.calls.has(call.key)
     ? []
     : [['Close', call.body]];
@@ -114,13 +117,4 @@ function frontActions(context: MappingContext): readonly Action[] {
     return [['Fail', attempt], ...rest];
   const isTimeout = event.type === 'timer' && event.timer.startsWith('wait ');
   return isTimeout && call.awaited.length > 0 ? [['TimeOut', call.body], ...rest] : close;
-}
-
-function callOf({ event, before }: MappingContext): OpenCall | undefined {
-  const calls = frontOf(before)?.calls;
-  if (event.type === 'timer') return calls?.get(timerParts(event.timer)[1]);
-  const message = (event as { message?: unknown }).message as Message;
-  if (message.type !== 'Response') return calls?.get(keyOf(message));
-  const owns = ({ attempts }: OpenCall) => attempts.some(({ number }) => number === message.number);
-  return [...(calls?.values() ?? [])].find(owns);
 }

@@ -11,7 +11,6 @@ import {
   stutter,
   type World,
 } from 'lockstep/model';
-import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { Call, Message } from '../../impl/retry-budget/message.ts';
 import {
   type Attempt,
@@ -20,6 +19,7 @@ import {
   doneBy,
   frontOf,
   inFlight,
+  keyIn,
   operationOf,
   type Setup,
 } from './scopes.ts';
@@ -112,9 +112,8 @@ function frontActions({ event, before, after }: MappingContext): readonly Action
 
 /** The call that a message or a timer of the front is about. */
 function subjectOf(event: Event, before: World): string | undefined {
-  if (event.type === 'deliver') return (event.message as Request).body;
-  if (event.type !== 'timer') return undefined;
-  return frontOf(before)?.calls.get(timerParts(event.timer)[1])?.body;
+  const call = frontOf(before)?.calls.get(keyIn(event, frontOf(before)));
+  return (call ?? (event as { message?: Partial<Call> }).message)?.body;
 }
 
 function serverActions(context: MappingContext, message?: Message): readonly Action[] {

@@ -34,7 +34,7 @@ export const model = defineModel({
     'Beyer, Jones, Petoff and Murphy (editors), Site Reliability Engineering, chapters 21 and 22, 2016',
     'Dean and Barroso, The Tail at Scale, CACM 2013',
   ],
-  revisions: [timeoutTimerRenamed],
+  revisions: [timeoutTimerRenamed, { change: 'the hedge of a failed attempt is sent at once' }],
   recorded,
   configs: [
     'MCRetries.cfg',

@@ -7,13 +7,12 @@ import {
   stepProperty,
   timerBounds,
 } from 'lockstep/model';
-import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { FrontState, OpenCall } from '../../impl/retry-budget/front.ts';
 import { keyOf, type Message, type Setting } from '../../impl/retry-budget/message.ts';
 import type { Failure, Policy } from '../../impl/retry-budget/policy.ts';
 import type { Server } from '../../impl/retry-budget/server.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
-import { policyAt } from './scopes.ts';
+import { keyIn, policyAt } from './scopes.ts';
 
 const { received, sent } = messageReaders<Message>();
 type Step = NodeStep<FrontState>;
@@ -26,14 +25,6 @@ interface CallStep {
   readonly key: string;
   readonly old: OpenCall | undefined;
   readonly now: OpenCall | undefined;
-}
-
-function keyIn({ event, before }: Step): string {
-  if (event.type === 'timer') return timerParts(event.timer)[1];
-  const { type, number, source } = (event as { message?: unknown }).message as Message;
-  if (type !== 'Response') return `${number} ${source}`;
-  const calls = [...before.calls.values()];
-  return calls.find(({ attempts }) => attempts.some((one) => one.number === number))?.key ?? '';
 }
 
 const ticksOf = ({ effects }: Pick<Step, 'effects'>, timer: string): number | undefined =>
@@ -73,7 +64,7 @@ function attemptsAreFaithful({
   if (request === undefined || call === undefined) return true;
   if ((['to', 'body', 'again'] as const).some((field) => request[field] !== call[field]))
     return 'the attempt differs from the call';
-  if (isTimer(step, 'hedge ')) return true;
+  if (isTimer(step, 'hedge ') || received(step, 'Response')) return true;
   const timeout = ticksOf(step, `wait ${key}`) ?? Infinity;
   if (timeout > policy.tryTicks || request.left + policy.wayTicks > timeout)
     return `the timeout is ${timeout} ticks, and the callee gets ${request.left}`;
@@ -91,8 +82,9 @@ function retriesWhatItCan(context: CallStep): boolean | string {
     const isDue = step.event.type === 'timer' && canPay(context);
     return !isDue || sent(step, 'Request').length > 0 || 'a retry or hedge is left out';
   }
-  if (old.awaited.length > 1 && received(step, 'Response'))
-    return now?.awaited.length === 1 || 'the other attempt is abandoned';
+  const isHedged = old.awaited.length > 1 || (old.plannedHedge && canPay(context));
+  if (isHedged && received(step, 'Response'))
+    return now?.awaited.length === 1 || 'the hedge or its attempt is abandoned';
   const least = failure.type === 'refused' ? failure.after : 0;
   const most =
     least + Math.min(policy.pauseTicksMax, policy.pauseTicks * 2 ** (old.attempts.length - 1));
@@ -153,7 +145,10 @@ export function stepPropertiesOf(setup: Setting): readonly StepProperty[] {
       name,
       ({ node }) => policyAt(setup, node) !== undefined,
       (step) => {
-        const [key, policy] = [keyIn(step), policyAt(setup, step.node) as Policy];
+        const [key, policy] = [
+          keyIn(step.event, step.before),
+          policyAt(setup, step.node) as Policy,
+        ];
         const [old, now] = [step.before.calls.get(key), step.after.calls.get(key)];
         return holds({ step, setup, policy, key, old, now });
       },

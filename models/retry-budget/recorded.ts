@@ -12,9 +12,9 @@ export const recorded = {
     "MCMetastableQueueShort.cfg": [24, 39, 9],
   },
   costs: {
-    "messagesPerOperation": 8.05,
+    "messagesPerOperation": 9.14,
     "messagesPerOperationWithFault": 11.6,
-    "bytesPerOperation": 580,
+    "bytesPerOperation": 660,
     "bytesPerOperationWithFault": 789,
     "messagesPerTickInOutage": 1.95,
   },

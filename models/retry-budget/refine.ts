@@ -55,6 +55,7 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
     mapping: hedgingMapping,
     protocol: clusterOf({ ...replayed, ...small, servers: replayed.servers, hasNoRetries: true }),
     workload: everyCall([64]),
+    waived: { Fail: { edges: 2, why: 'the code hedges a failed attempt first, if it can pay' } },
     faults: [],
   },
   {

@@ -1,11 +1,14 @@
 /** The clusters in which retries are checked, and readers of their state. */
 import {
+  type Event,
   type LinkAssumption,
   type NodeId,
+  nodeNames,
   type Protocol,
   type World,
   withSetup,
 } from 'lockstep/model';
+import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { FrontState } from '../../impl/retry-budget/front.ts';
 import type { Call, Done, Message, Setting } from '../../impl/retry-budget/message.ts';
 import type { Policy } from '../../impl/retry-budget/policy.ts';
@@ -37,9 +40,6 @@ export function frontsWith(last: Policy, hasEdge = false): Setting['fronts'] {
   return hasEdge ? [edge, front] : [front];
 }
 
-const numbered = (kind: string, count: number): readonly string[] =>
-  Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
-
 export const unhedged: Setup = {
   clients: ['alice', 'bob', 'carol', 'dave'],
   fronts: frontsWith(policy),
@@ -50,7 +50,7 @@ export const unhedged: Setup = {
   seed: 7,
   // The front then writes a record for each attempt, which the mapping counts.
   numbersAtOnce: 1,
-  calls: [...numbered('o', 12), ...numbered('a', 18)],
+  calls: [...nodeNames('o', 12), ...nodeNames('a', 18)],
 };
 
 export const replayed: Setup = {
@@ -74,6 +74,15 @@ export const link = (): LinkAssumption => ({ order: 'any', lossy: true, duplicat
 /** Both are undefined while the node is down. */
 export const frontOf = ({ nodes }: World) => nodes.get('front')?.state as FrontState | undefined;
 export const serverOf = ({ nodes }: World, s: NodeId) => nodes.get(s)?.state as Server | undefined;
+
+/** The key of the call that a message or a timer of a front is about. */
+export function keyIn(event: Event, front: FrontState | undefined): string {
+  if (event.type === 'timer') return timerParts(event.timer)[1];
+  const { type, number, source } = (event as { message?: unknown }).message as Message;
+  if (type !== 'Response') return `${number} ${source}`;
+  const calls = [...(front?.calls.values() ?? [])];
+  return calls.find(({ attempts }) => attempts.some((one) => one.number === number))?.key ?? '';
+}
 
 export function doneBy({ nodes }: World, s: NodeId): readonly Done[] {
   return (nodes.get(s)?.records ?? []) as readonly Done[];

@@ -83,7 +83,11 @@ export const soak = defineSoak<Setting>({
   ticks: 4 * deadlineTicks,
   runs: 7,
   condition: distinctReceipts,
-  stress: { build: (options, drawn) => clusterOf({ ...setupFor(drawn), ...options }) },
+  stress: {
+    extended: true,
+    waived: { 'late timers': 'a service that is late may work past its deadline' },
+    build: (options, drawn) => clusterOf({ ...setupFor(drawn), ...options }),
+  },
   bounds: {
     // The open call ends by its deadline, and the next one succeeds.
     recoveryTicks: deadlineTicks + pauseTicks + callTicks,

@@ -7,7 +7,7 @@ import type { Policy } from '../../impl/retry-budget/policy.ts';
 import type { Server } from '../../impl/retry-budget/server.ts';
 import { observing } from '../lib/observing.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import { lastPolicy, policyAt } from './scopes.ts';
+import { keyIn, lastPolicy, policyAt } from './scopes.ts';
 
 const { received, sent } = messageReaders<Message>();
 const epsilon = 1e-6;
@@ -24,9 +24,10 @@ function meetsDeadlines(setting: Setting): TimedProperty {
         if (request) deadlines.set(`${node} ${keyOf(request)}`, at + Math.max(0, request.left));
         const [message] = sent(step, 'Request', 'Response');
         if (message === undefined || event.type === 'call') return undefined;
-        const cause =
-          event.type === 'timer' ? timerParts(event.timer)[1] : request && keyOf(request);
-        const key = message.type === 'Response' ? `${message.number} ${message.dest}` : cause;
+        const key =
+          message.type === 'Response'
+            ? `${message.number} ${message.dest}`
+            : keyIn(event, step.before as FrontState);
         const margin = policyAt(setting, node)?.wayTicks ?? 0;
         const end = message.type === 'Request' ? at + message.left + margin : at;
         const deadline = deadlines.get(`${node} ${key}`) ?? 0;
@@ -55,14 +56,14 @@ function backoffsDiffer(setting: Setting): TimedProperty {
   });
 }
 
-/** A front sends a first attempt when a call arrives, and a retry or hedge when a timer fires. */
+/** A front sends a first attempt when a call arrives, and a retry or hedge when a timer fires or an attempt fails. */
 function withinBudget({ retryCost, budgetMax }: Policy): TimedProperty {
   return observing('retries and hedges stay within the budget, in the last layer only', () => {
     const budgets = new Map<NodeId, number>();
     return (step) => {
       const [request] = sent(step, 'Request');
       if (request === undefined) return undefined;
-      const isExtra = step.event.type === 'timer';
+      const isExtra = step.event.type === 'timer' || received(step, 'Response') !== undefined;
       if (step.node !== 'front') return !isExtra || `${step.node} retries`;
       const budget = (budgets.get(request.to) ?? 0) + (isExtra ? -retryCost : 1);
       budgets.set(request.to, Math.min(budget, budgetMax));

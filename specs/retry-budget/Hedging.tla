@@ -87,7 +87,8 @@ Begin(c, s) ==
     /\ budget' = [budget EXCEPT ![s] = IF @ < MaxBudget THEN @ + 1 ELSE @]
     /\ Send(c, s)
 
-\* The latest attempt is slow and has no hedge yet, so a replica gets a copy.
+\* The latest attempt is slow, or its failure is arriving. It has no hedge yet,
+\* so a replica gets a copy.
 Hedge(c) ==
     /\ IsIdempotent(c)
     /\ \E a \in Of(awaited, c) :

@@ -71,7 +71,7 @@ function workLate(wayTicks: number, left: number) {
 test('late work is accepted if a clock must have been wrong, but not if the deadline was too long', () => {
   expect(workLate(4, 100)).toBe('ok');
   expect(workLate(4, 13)).toBe('ok');
-  expect(workLate(-20, 4)).toBe('no work after the deadline');
+  expect(workLate(0, 5)).toBe('no work after the deadline');
 });
 
 /** The next stronger condition. */

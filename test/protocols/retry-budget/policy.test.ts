@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { backoffAfter } from '../../../impl/retry-budget/policy.ts';
 import { retryBudget } from '../../../impl/retry-budget/retry-budget.ts';
-import { policy, replayed } from '../../../models/retry-budget/scopes.ts';
+import { frontsWith, policy, replayed } from '../../../models/retry-budget/scopes.ts';
 
 test('the backoff is Retry-After plus a share of a limit that doubles up to its cap', () => {
   const attempts = fc.oneof(fc.integer({ min: 1, max: 8 }), fc.constant(2000));
@@ -35,4 +35,9 @@ test('a deadline is at most 1,000,000 ticks', () => {
   const errorOf = (left: number) =>
     retryBudget(replayed).validateOperation?.({ to: 's1', body: 'a1', again: true, left }, 'alice');
   expect([1_000_000, 1_000_001].filter(errorOf)).toEqual([1_000_001]);
+});
+
+test('a budget that can never pay for a retry is refused', () => {
+  const fronts = frontsWith({ ...policy, budgetMax: policy.retryCost - 1 });
+  expect(() => retryBudget({ ...replayed, fronts })).toThrow('budgetMax');
 });

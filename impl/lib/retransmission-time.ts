@@ -19,11 +19,12 @@ export interface Limits {
   readonly most: number;
 }
 
-/** Takes an RTT sample (section 2). */
+/** Takes an RTT sample (section 2). `granularity` is G, the resolution of the clock: on a steady path it is the only margin. */
 export function afterRoundTrip(
   { smoothed }: RetransmissionTime,
   trip: number,
   { least, most }: Limits,
+  granularity = 0,
 ): RetransmissionTime {
   const next =
     smoothed === undefined
@@ -32,7 +33,8 @@ export function afterRoundTrip(
           variation: 0.75 * smoothed.variation + 0.25 * Math.abs(smoothed.trip - trip),
           trip: 0.875 * smoothed.trip + 0.125 * trip,
         };
-  const timeout = Math.min(most, Math.max(least, next.trip + 4 * next.variation));
+  const margin = Math.max(granularity, 4 * next.variation);
+  const timeout = Math.min(most, Math.max(least, next.trip + margin));
   return { timeout, smoothed: next };
 }
 

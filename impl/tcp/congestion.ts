@@ -7,7 +7,7 @@ import { afterIdle, type Controller, initialWindow } from '../congestion-control
 import { cubic } from '../congestion-control/cubic.ts';
 import { newReno } from '../congestion-control/new-reno.ts';
 import { type Congestion, type Connection, type Context, flightOf } from './connection.ts';
-import type { Setting } from './options.ts';
+import { defaults, type Setting } from './options.ts';
 import { distance } from './segment.ts';
 
 /** An established connection with a controller. */
@@ -23,7 +23,8 @@ const controllerOf = ({ congestionControl }: Connection): Controller =>
 const initialOf = (setting: Setting): number =>
   setting.initialWindow ?? initialWindow(setting.segmentBytes);
 
-const thresholdOf = ({ duplicateThreshold = 3 }: Setting): number => duplicateThreshold;
+const thresholdOf = ({ duplicateThreshold = defaults.duplicateThreshold }: Setting): number =>
+  duplicateThreshold;
 
 const segmentsIn = (bytes: number, { segmentBytes }: Setting): number =>
   Math.ceil(bytes / segmentBytes);
@@ -123,13 +124,15 @@ export function fastRetransmit(connection: Controlled, setting: Setting): Connec
 }
 
 /**
- * All bytes in flight count as lost, and are retransmitted in slow start. The threshold is reduced once for each window.
+ * All bytes in flight count as lost, and are retransmitted in slow start. The threshold is reduced once for each window, and
+ * again if a retransmission of fast recovery is lost (RFC 5681, section 4.3).
  *
  * @spec TcpCongestion!Timeout
  */
 export function timeout(connection: Controlled, setting: Setting): Congestion {
   const { congestion, recover } = connection;
-  const window = recover === undefined ? reduced(connection, setting) : congestion.window;
+  const isNewLoss = recover === undefined || congestion.phase === 'recovery';
+  const window = isNewLoss ? reduced(connection, setting) : congestion.window;
   return {
     ...congestion,
     window: controllerOf(connection).restart(window),

@@ -7,7 +7,7 @@ import { cancelTimer, complete, send as sendMessage, setTimer } from '../lib/eff
 import type { Step } from '../protocol.ts';
 import type { Connection, Context, TcpEffect, Transition } from './connection.ts';
 import { acknowledge } from './receiver.ts';
-import type { SocketId } from './segment.ts';
+import { lengthOf, type SocketId } from './segment.ts';
 import { needsTimer, send } from './sender.ts';
 import { type Operation, resultOf } from './user.ts';
 
@@ -46,7 +46,7 @@ export function finishStep(state: Host, transition: Transition, before?: Connect
     effects: [
       ...(outcome === undefined ? [] : [complete(outcome)]),
       ...segments.map(sendMessage),
-      ...timers(context, { ...transition, connection }, before),
+      ...timers(context, { ...transition, connection, sends: segments }, before),
     ],
   };
 }
@@ -63,15 +63,17 @@ function stored(state: Host, connection: Connection): Host {
 /** `again` is the retransmission timer (RFC 6298, section 5), and `wait` the TIME-WAIT timer. */
 export function timers(
   { setting }: Context,
-  { connection: after, hasFin }: Transition,
+  { connection: after, hasFin, sends = [] }: Transition,
   before: Connection | undefined,
 ): readonly TcpEffect[] {
   const [retransmission, timeWait] = [`again ${keyOf(after)}`, `wait ${keyOf(after)}`];
   const effects: TcpEffect[] = [];
   const wasRunning = before !== undefined && needsTimer(before);
+  // The oldest segment gets a whole RTO whenever it is sent, as after a zero window or in a fast retransmit.
+  const sendsOldest = sends.some((one) => one.seq === after.acked && lengthOf(one) > 0);
   if (!needsTimer(after)) {
     if (wasRunning) effects.push(cancelTimer(retransmission));
-  } else if (!wasRunning || before.acked !== after.acked)
+  } else if (!wasRunning || before.acked !== after.acked || sendsOldest)
     effects.push(setTimer(retransmission, after.time.timeout));
   if (after.state !== 'TIME-WAIT') {
     if (before?.state === 'TIME-WAIT') effects.push(cancelTimer(timeWait));

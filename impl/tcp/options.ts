@@ -37,8 +37,9 @@ export interface Setting {
 
 /** Throws RangeError, naming the option that is out of range. */
 export function checkSetting(setting: Setting): void {
-  const { hosts: _, firstIsn: __, congestionControl, timeout, ...sizes } = setting;
+  const { hosts: _, firstIsn = defaultFirstIsn, congestionControl, timeout, ...sizes } = setting;
   checkPositive({ ...sizes, 'timeout.least': timeout.least, 'timeout.most': timeout.most });
+  if (!Number.isSafeInteger(firstIsn)) throw new RangeError('firstIsn must be a whole number');
   if (timeout.least > timeout.most)
     throw new RangeError('timeout.least must be at most timeout.most');
   // A larger window would make old and new sequence numbers ambiguous (RFC 7323, section 2.3).
@@ -48,3 +49,4 @@ export function checkSetting(setting: Setting): void {
 }
 
 export const defaultFirstIsn = -2;
+export const defaults = { duplicateThreshold: 3 };

@@ -1,4 +1,5 @@
 /** The receiving half of a connection: reassembly of the byte stream, within the receive window. */
+import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import {
   type Connection,
   type Context,
@@ -32,24 +33,23 @@ const afterFin: { readonly [S in State]?: State } = {
  */
 export function receive(connection: Connection, arrived: Segment, setting: Setting): Connection {
   if (connection.hasEnded) return connection;
-  const outOfOrder = new Map(connection.outOfOrder);
+  let { expected, buffer, outOfOrder } = connection;
+  let hasEnded = false;
+  function deliver(item: string): void {
+    outOfOrder = without(outOfOrder, expected);
+    buffer += item;
+    hasEnded = item === '';
+    expected = plus(expected, 1);
+  }
   const edge = receiveEdge(connection, setting);
   let number = arrived.seq;
   for (const item of arrived.type === 'Fin' ? [''] : arrived.bytes.split('')) {
-    const isNew = distance(connection.expected, number) >= 0;
-    if (isNew && distance(number, edge) > 0) outOfOrder.set(number, item);
+    if (distance(number, edge) <= 0) break;
+    if (number === expected) deliver(item);
+    else if (distance(expected, number) > 0) outOfOrder = withEntry(outOfOrder, number, item);
     number = plus(number, 1);
   }
-  let { expected, buffer } = connection;
-  let hasEnded = false;
-  for (;;) {
-    const byte = outOfOrder.get(expected);
-    if (byte === undefined) break;
-    outOfOrder.delete(expected);
-    buffer += byte;
-    hasEnded = byte === '';
-    expected = plus(expected, 1);
-  }
+  while (outOfOrder.has(expected)) deliver(outOfOrder.get(expected) as string);
   const state = (hasEnded ? afterFin[connection.state] : undefined) ?? connection.state;
   return { ...connection, state, expected, buffer, hasEnded, outOfOrder };
 }

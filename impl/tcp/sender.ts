@@ -190,6 +190,6 @@ function sampled(connection: Connection, arrived: Segment, { now, setting }: Con
   const { measured } = connection.time;
   if (measured === undefined || now === undefined) return connection;
   if (distance(measured.end, arrived.ack) < 0) return connection;
-  const time = afterRoundTrip(connection.time, now - measured.since, setting.timeout);
+  const time = afterRoundTrip(connection.time, now - measured.since, setting.timeout, 1);
   return { ...connection, time };
 }

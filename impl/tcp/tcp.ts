@@ -14,7 +14,7 @@ import { call, giveUp, takeIsn } from './calls.ts';
 import { newConnection, type TcpEffect, withIsn } from './connection.ts';
 import { receiveSyn } from './handshake.ts';
 import { finishStep, type Host, type HostStep, keyOf } from './host.ts';
-import { checkSetting, defaultFirstIsn, type Setting } from './options.ts';
+import { checkSetting, defaultFirstIsn, defaults, type Setting } from './options.ts';
 import { endTimeWait } from './reset.ts';
 import type { Segment } from './segment.ts';
 import { expire } from './sender.ts';
@@ -75,7 +75,11 @@ export function tcp(setting: Setting): Protocol<HostProgram> {
   );
   return withOptions(
     checked,
-    { ...setting, firstIsn: setting.firstIsn ?? defaultFirstIsn },
+    {
+      ...defaults,
+      ...setting,
+      firstIsn: setting.firstIsn ?? defaultFirstIsn,
+    },
     {
       fixed: ['hosts', 'isnStep', 'isnBlock', 'firstIsn'],
       changeable: [

@@ -194,9 +194,9 @@ function congestionRules(from: Connection, to: Connection, step: NodeStep<Host>)
       !isSlowStart || !isFull || acked < segmentBytes || cwnd > was.window.cwnd,
     'the window grows by at most what is acknowledged':
       acked === 0 || cwnd - was.window.cwnd <= Math.ceil(acked / segmentBytes) + 1e-6,
-    'a timeout lowers the threshold, once for each window':
+    'a timeout lowers the threshold, unless an earlier one of this window has':
       !isTimeout ||
-      (from.recover === undefined
+      (from.recover === undefined || was.phase === 'recovery'
         ? ssthresh <= Math.max(2, 0.7 * was.window.cwnd)
         : ssthresh === was.window.ssthresh),
     'the initial window applies again after an idle RTO':

@@ -5,6 +5,7 @@ import type { Host } from '../../impl/tcp/host.ts';
 import type { ControllerName } from '../../impl/tcp/options.ts';
 import { tcp } from '../../impl/tcp/tcp.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
+import { noErrorsInCalm } from '../lib/no-errors.ts';
 import { stepProperties } from './properties.ts';
 import { setting as small } from './scopes.ts';
 import { firstIsns } from './settings.ts';
@@ -69,9 +70,9 @@ function operator(view: SoakView): readonly Event[] {
 const recoveryTicks = ({ segments }: Drawn): number =>
   2 * timeout.most + segments * roundTrip + 2 * sessionTicks;
 
-const onlyWrites = { waived: 'only writes count as successes, so that the bounds are about data' };
+const onlyWrites = { waived: 'only writes count as successes; a check bounds the errors in calm' };
 
-export const soak = defineSoak<Drawn>({
+export const soak = defineSoak<Drawn, { errors: number }>({
   draw: (fc) =>
     fc.record({
       segments: fc.constantFrom(12, 16),
@@ -110,8 +111,10 @@ export const soak = defineSoak<Drawn>({
   runs: 5,
   successesMin: 10,
   stepProperties,
+  memory: () => ({ errors: 0 }),
+  checks: [noErrorsInCalm],
   condition: true,
-  stress: { build: tcp, adaptsToDelay: true },
+  stress: { extended: true, build: tcp, adaptsToDelay: true },
   bounds: {
     recoveryTicks,
     failoverTicks: sessionTicks + 8 * timeout.most,

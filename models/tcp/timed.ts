@@ -1,7 +1,7 @@
 /** The durations of tcp: the retransmission timeout (RTO) and TIME-WAIT, each as an upper and a lower bound. */
 import { type BoundRule, notBefore, type TimedProperty, within } from 'lockstep/model';
 import type { Host } from '../../impl/tcp/host.ts';
-import { arrivedIn, classify, find, isPending, nameIn, sentIn } from './steps.ts';
+import { arrivedIn, classify, find, isPending, nameIn, sentIn, sizeOf } from './steps.ts';
 
 type Step = Parameters<NonNullable<BoundRule<Host>['opens']>>[0];
 
@@ -17,9 +17,11 @@ const connectionOf = (key: string): string => key.slice(0, key.lastIndexOf('#'))
 const rto = ({ connections }: Host, key: string): number =>
   connections.get(connectionOf(key))?.time.timeout ?? 0;
 
-function retransmitted({ event, before, effects }: Step): readonly string[] {
-  if (event.type !== 'timer' || sentIn(effects).length === 0) return [];
-  return oldest(before).filter((key) => event.timer === `again ${connectionOf(key)}`);
+function transmitted({ after, effects }: Step): readonly string[] {
+  const sent = sentIn(effects).flatMap((one) =>
+    sizeOf(one) > 0 ? `${one.port} ${one.dest}#${one.seq}` : [],
+  );
+  return oldest(after).filter((key) => sent.includes(key));
 }
 
 const minus = (all: readonly string[], some: readonly string[]): readonly string[] =>
@@ -51,13 +53,13 @@ const timeWait = ({ context }: Host): number => context.setting.timeWait;
 export const timed: readonly TimedProperty[] = [
   within<Host>('the oldest segment is retransmitted or acknowledged within the RTO', {
     pending: oldest,
-    closes: retransmitted,
+    closes: transmitted,
     ticks: (host, key) => Math.ceil(rto(host, key)),
   }),
-  notBefore<Host>('the retransmission timer does not expire before the RTO', {
-    opens: (step) => [...minus(oldest(step.after), oldest(step.before)), ...retransmitted(step)],
+  notBefore<Host>('a segment times out no sooner than an RTO after it was last sent', {
+    opens: (step) => [...minus(oldest(step.after), oldest(step.before)), ...transmitted(step)],
     cancels: ({ before, after }) => minus(oldest(before), oldest(after)),
-    forbids: retransmitted,
+    forbids: (step) => step.event.type === 'timer' && transmitted(step),
     ticks: (host, key) => Math.floor(rto(host, key)),
   }),
   within<Host>('TIME-WAIT ends 2 MSL after the last FIN', {

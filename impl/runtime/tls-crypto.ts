@@ -71,7 +71,8 @@ export function tlsCrypto({ encoding, authorities, random = () => randomBytes(32
       const right = mac(key, fromBytes(hash));
       return given.length === right.length && timingSafeEqual(right, fromBytes(given));
     },
-    sign: (key, hash) => signed(fromBytes(key), hash),
+    sign: (key, hash) => signed(privateKeyOf(key), hash),
+    schemeOf: (key) => signingScheme(privateKeyOf(key)).code,
     isSigned,
     inspect: (chain, name) => inspect(chain, name, authorities),
     seal(traffic, number, contents) {
@@ -231,8 +232,10 @@ export function signingScheme(key: KeyObject): Scheme {
   return scheme;
 }
 
-function signed(der: Buffer, hash: Bytes): Bytes {
-  const key = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
+const privateKeyOf = (der: Bytes): KeyObject =>
+  createPrivateKey({ key: fromBytes(der), format: 'der', type: 'pkcs8' });
+
+function signed(key: KeyObject, hash: Bytes): Bytes {
   const scheme = signingScheme(key);
   return scheme.code + toBytes(sign(scheme.hash, covered(hash), { key, ...scheme.options }));
 }

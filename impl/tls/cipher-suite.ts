@@ -49,6 +49,8 @@ export interface CipherSuite {
   isMac(key: Bytes, hash: Bytes, mac: Bytes): boolean;
   /** The signature of a server's CertificateVerify (section 4.4.3). */
   sign(privateKey: Bytes, hash: Bytes): Bytes;
+  /** The code of the scheme that `sign` uses (section 4.2.3). Symbolic keys have none. */
+  schemeOf?(privateKey: Bytes): Bytes;
   isSigned(publicKey: Bytes, hash: Bytes, signature: Bytes): boolean;
   /** Validates a chain. Undefined if no trusted authority has issued it. */
   inspect(chain: readonly Bytes[], name: string): Certified | undefined;

@@ -114,6 +114,13 @@ export function agree(
 
 const answers = {
   full: ['EncryptedExtensions', 'Certificate', 'CertificateVerify', 'Finished'],
+  requesting: [
+    'EncryptedExtensions',
+    'CertificateRequest',
+    'Certificate',
+    'CertificateVerify',
+    'Finished',
+  ],
   resumed: ['EncryptedExtensions', 'Finished'],
 } as const;
 
@@ -125,7 +132,10 @@ export function receiveFromServer(
   verifier: Verifier,
 ): Transition | Failure {
   const { transcript } = before;
-  const expected = isResumed(transcript) ? answers.resumed : answers.full;
+  const full = find([...transcript, message], 'CertificateRequest')
+    ? answers.requesting
+    : answers.full;
+  const expected = isResumed(transcript) ? answers.resumed : full;
   if (message.type !== expected[transcript.length - 2]) return 'unexpected_message';
   const handshake = { ...before, transcript: [...transcript, message] as const };
   if (message.type === 'Finished') return connect(connection, handshake, verifier);
@@ -138,7 +148,7 @@ interface Verifier {
 }
 
 /** Section 4.6.1: no client keeps a ticket for longer. */
-const ticketDaysMax = 7;
+export const ticketDaysMax = 7;
 
 /** @spec TlsHandshake!Connect */
 function connect(
@@ -156,14 +166,18 @@ function connect(
   const application = applicationTraffic(suite, secret, transcript);
   const isTaken = find(transcript, 'EncryptedExtensions')?.takesEarlyData === true;
   const end: readonly Handshake[] = isTaken ? [{ type: 'EndOfEarlyData' }] : [];
-  const heard = [...transcript, ...end];
+  // Section 4.4.2: a client without a certificate sends an empty list, and the server decides.
+  const own: readonly Handshake[] = find(transcript, 'CertificateRequest')
+    ? [{ type: 'Certificate', chain: [] }]
+    : [];
+  const heard = [...transcript, ...end, ...own];
   const finished = {
     type: 'Finished',
     mac: suite.mac(finishedKey(suite, connection.writes?.traffic ?? ''), suite.hash(heard)),
   } as const;
   const first = { connection: { ...connection, writes: early }, records: [] };
   const said = applyEach<Handshake, never>(first, end, (next, one) => seal(next, [one], suite));
-  const last = seal(connection, [finished], suite);
+  const last = seal(connection, [...own, finished], suite);
   return {
     connection: {
       ...connection,

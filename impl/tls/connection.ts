@@ -108,6 +108,8 @@ export interface Transition {
   readonly records: readonly TlsRecord[];
   /** A ticket that was issued or received. */
   readonly ticket?: Ticket;
+  /** The lifetime that the server has stated for it, in seconds. */
+  readonly lifetime?: number | undefined;
 }
 
 /** Why a connection fails. */

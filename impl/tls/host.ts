@@ -36,7 +36,9 @@ export interface Host {
   /** The client's tickets, by server name. */
   readonly tickets: ReadonlyMap<string, ClientTicket>;
   /** The server's unused tickets, by identity. */
-  readonly issued: ReadonlyMap<string, Ticket>;
+  readonly issued: ReadonlyMap<string, Ticket & { readonly until: number }>;
+  /** How long the server accepts them. */
+  readonly ticketDays: number;
 }
 
 /** What the application learns of a connection. */
@@ -101,13 +103,14 @@ function acceptHello(state: Host, message: Message, suite: CipherSuite): HostSte
     return undefined;
   const numbered = takeNumber(state);
   const [identity = ''] = hello.identities;
+  const ticket = issued.get(identity);
   const asked = {
     id: message.connection,
     client: message.source,
     hello,
     groups: setting.groups,
     secretName: `${self} ${numbered.state.count}`,
-    ticket: issued.get(identity),
+    ticket: ticket !== undefined && today <= ticket.until ? ticket : undefined,
     credential,
   };
   const answer = respond(asked, suite);
@@ -174,12 +177,19 @@ function takeContent(
 function withTicket(
   state: Host,
   { handshake, name }: Connection,
-  { ticket, connection: { ticketsUntil: until } }: Transition,
+  { ticket, lifetime = Infinity, connection: { ticketsUntil } }: Transition,
 ): Host {
-  if (ticket === undefined) return state;
+  if (ticket === undefined || lifetime === 0) return state;
   const { capacity } = state.setting;
-  return handshake?.role === 'server'
-    ? { ...state, issued: withEviction(state.issued, ticket.identity, ticket, capacity) }
+  const isServer = handshake?.role === 'server';
+  const until = isServer
+    ? state.today + state.ticketDays
+    : Math.min(ticketsUntil, state.today + lifetime / 86_400);
+  return isServer
+    ? {
+        ...state,
+        issued: withEviction(state.issued, ticket.identity, { ...ticket, until }, capacity),
+      }
     : { ...state, tickets: withEviction(state.tickets, name, { ...ticket, until }, capacity) };
 }
 

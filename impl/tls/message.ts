@@ -22,6 +22,8 @@ export interface ClientHello {
   readonly binders: readonly Bytes[];
   /** 0-RTT data follows, encrypted with a key from the PSK. */
   readonly hasEarlyData: boolean;
+  /** The signature schemes that the client accepts. Default: all. */
+  readonly schemes?: readonly Bytes[];
 }
 
 /** Section 4.1.3. */
@@ -36,12 +38,19 @@ export type Handshake =
   | ClientHello
   | ServerHello
   | { readonly type: 'EncryptedExtensions'; readonly takesEarlyData: boolean }
+  | { readonly type: 'CertificateRequest' }
   /** The server's own certificate first. */
   | { readonly type: 'Certificate'; readonly chain: readonly Bytes[] }
   | { readonly type: 'CertificateVerify'; readonly signature: Bytes }
   | { readonly type: 'Finished'; readonly mac: Bytes }
   | { readonly type: 'EndOfEarlyData' }
-  | { readonly type: 'NewSessionTicket'; readonly identity: Bytes; readonly nonce: Bytes }
+  /** `lifetime` is in seconds. Default: the longest that is allowed. */
+  | {
+      readonly type: 'NewSessionTicket';
+      readonly identity: Bytes;
+      readonly nonce: Bytes;
+      readonly lifetime?: number;
+    }
   | { readonly type: 'KeyUpdate' };
 
 /** The alerts of section 6. All but the first are fatal, and most are only ever received. */

@@ -125,7 +125,12 @@ export function receive(
       // Only servers issue tickets (section 4.6.1).
       if (connection.resumption === '') return 'unexpected_message';
       const key = ticketKeyOf(suite, connection.resumption, content.nonce);
-      return { connection, records: [], ticket: { identity: content.identity, key } };
+      return {
+        connection,
+        records: [],
+        ticket: { identity: content.identity, key },
+        lifetime: content.lifetime,
+      };
     }
     case 'alert':
       if (content.alert !== 'close_notify') return `peer: ${content.alert}`;

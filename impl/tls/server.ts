@@ -31,7 +31,7 @@ export interface HelloContext {
   readonly secretName: string;
   readonly hello: ClientHello;
   readonly groups: readonly Group[];
-  /** The ticket that the hello names, if this server issued it and it is unused. */
+  /** The ticket that the hello names, if this server issued it and it is unused and valid. */
   readonly ticket: Ticket | undefined;
   readonly credential: Credential;
 }
@@ -41,6 +41,7 @@ export function respond(asked: HelloContext, suite: CipherSuite): Transition | F
   const { id, hello, ticket, secretName } = asked;
   const share = best(asked);
   if (share === undefined) return 'handshake_failure';
+  if (ticket === undefined && !canSign(asked, suite)) return 'handshake_failure';
   if (ticket !== undefined && !canBind(hello, ticket, suite)) return 'decrypt_error';
   const secret = suite.secret(`${secretName} ${share.group}`);
   const agreed = suite.agree(share.group, secret, share.share);
@@ -89,6 +90,11 @@ export function respond(asked: HelloContext, suite: CipherSuite): Transition | F
 function best({ groups, hello }: HelloContext) {
   const known = groups.map((group) => hello.shares.find((one) => one.group === group));
   return known.find((share) => share !== undefined);
+}
+
+/** Section 4.4.3: the signature must have a scheme that the client has offered. */
+function canSign({ hello, credential }: HelloContext, suite: CipherSuite): boolean {
+  return hello.schemes?.includes(suite.schemeOf?.(credential.key) ?? '') ?? true;
 }
 
 /**

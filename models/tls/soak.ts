@@ -2,6 +2,7 @@
 import { defineSoak, type SoakClientView } from 'lockstep/model';
 import type { Host } from '../../impl/tls/host.ts';
 import { type Operation, type Received, tls } from '../../impl/tls/tls.ts';
+import { noErrorsInCalm } from '../lib/no-errors.ts';
 import { credentials, setting as small } from './scopes.ts';
 import { symbolic } from './symbolic.ts';
 
@@ -48,6 +49,7 @@ export const soak = defineSoak({
       recordsPerKey: fc.constantFrom(1, 3),
       capacity: fc.constantFrom(4, 6),
     }),
+  memory: () => ({ errors: 0 }),
   cluster: (drawn) =>
     tls({ ...small, ...drawn, clients, servers, idleTicks }, symbolic, credentials),
   servers,
@@ -62,6 +64,7 @@ export const soak = defineSoak({
   runs: 5,
   condition: true,
   checks: [
+    noErrorsInCalm,
     {
       name: 'no connection is left',
       at: 'rest',
@@ -70,6 +73,7 @@ export const soak = defineSoak({
     },
   ],
   stress: {
+    extended: true,
     build: (options) => tls(options, symbolic, credentials),
     waived: { 'odd names': 'the certificates of the model are issued for the usual names' },
     keptOptions: { today: 'the certificates are valid only around this date' },
@@ -81,7 +85,7 @@ export const soak = defineSoak({
     failoverTicks: 3 * idleTicks + 3 * sessionTicks,
     // A server gets one of any three consecutive sessions of a client.
     starvationTicks: 3 * sessionTicks,
-    errorRate: { waived: 'only the last read of a session counts as a success' },
+    errorRate: { waived: 'only the last read is a success; a check bounds the errors' },
     errorRateWithFault: {
       waived: 'clients keep trying the dead server; failoverTicks bounds the delay',
     },

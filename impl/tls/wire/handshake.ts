@@ -25,6 +25,7 @@ export const codes = {
   EndOfEarlyData: 5,
   EncryptedExtensions: 8,
   Certificate: 11,
+  CertificateRequest: 13,
   CertificateVerify: 15,
   Finished: 20,
   KeyUpdate: 24,
@@ -40,6 +41,10 @@ const certificate = struct({
     2 ** 24 - 1,
   ),
 });
+const certificateRequest = struct({
+  context: opaque(0, 255),
+  extensions: list(extension, 2, 2 ** 16 - 1),
+});
 const certificateVerify = struct({ algorithm: fixed(2), signature: opaque(0, 2 ** 16 - 1) });
 /** Of SHA-256. */
 const finished = fixed(32);
@@ -51,8 +56,8 @@ export const newSessionTicket = struct({
   extensions: list(extension, 0, 2 ** 16 - 2),
 });
 
-/** The lifetime of a ticket at a client, in seconds. Servers keep it as long as they have room. */
-const lifetime = 7200;
+/** The lifetime of our tickets. */
+export const ticketSeconds = 7200;
 
 /** Without its binders a hello is what they cover. */
 export function writeHandshake(
@@ -74,6 +79,10 @@ function writeBody(message: Handshake, wireFields: WireFields): Bytes {
       return writeServerHello(message, wireFields);
     case 'EncryptedExtensions':
       return encryptedExtensions.write(message.takesEarlyData ? [extend(kinds.earlyData, '')] : []);
+    case 'CertificateRequest': {
+      const extensions = [extend(kinds.signatureAlgorithms, signatureSchemes)];
+      return certificateRequest.write({ context: '', extensions });
+    }
     case 'Certificate': {
       const entries = message.chain.map((data) => ({ data, extensions: [] }));
       return certificate.write({ context: '', entries });
@@ -85,7 +94,7 @@ function writeBody(message: Handshake, wireFields: WireFields): Bytes {
     case 'Finished':
       return finished.write(message.mac);
     case 'NewSessionTicket': {
-      const { identity: ticket, nonce } = message;
+      const { identity: ticket, nonce, lifetime = ticketSeconds } = message;
       const { ageAdd } = wireFields;
       return newSessionTicket.write({ lifetime, ageAdd, nonce, ticket, extensions: [] });
     }
@@ -123,6 +132,8 @@ function readBody(type: number, body: Bytes): Handshake {
       const takesEarlyData = find(extensions, kinds.earlyData) !== undefined;
       return { type: 'EncryptedExtensions', takesEarlyData };
     }
+    case codes.CertificateRequest:
+      return readCertificateRequest(body);
     case codes.Certificate:
       return readCertificate(body);
     case codes.CertificateVerify: {
@@ -133,8 +144,8 @@ function readBody(type: number, body: Bytes): Handshake {
     case codes.Finished:
       return { type: 'Finished', mac: readAll(finished, body) };
     case codes.NewSessionTicket: {
-      const { ticket, nonce } = readAll(newSessionTicket, body);
-      return { type: 'NewSessionTicket', identity: ticket, nonce };
+      const { ticket, nonce, lifetime } = readAll(newSessionTicket, body);
+      return { type: 'NewSessionTicket', identity: ticket, nonce, lifetime };
     }
     case codes.EndOfEarlyData:
       readAll(fixed(0), body);
@@ -145,6 +156,15 @@ function readBody(type: number, body: Bytes): Handshake {
     default:
       return refuse('unexpected_message');
   }
+}
+
+/** Section 4.3.2. Only a request after the handshake has a context, and our client does not offer that. */
+function readCertificateRequest(body: Bytes): Handshake {
+  const { context, extensions } = readAll(certificateRequest, body);
+  if (context !== '') refuse('illegal_parameter');
+  check(extensions);
+  if (find(extensions, kinds.signatureAlgorithms) === undefined) refuse('missing_extension');
+  return { type: 'CertificateRequest' };
 }
 
 function readCertificate(body: Bytes): Handshake {

@@ -76,7 +76,7 @@ export function writeClientHello(hello: ClientHello, { random, sessionId }: Wire
       ? []
       : [extend(kinds.serverName, [{ type: hostName, name: hello.name }])]),
     extend(kinds.supportedGroups, offered),
-    extend(kinds.signatureAlgorithms, [...signatureSchemes, rsaPkcs1]),
+    extend(kinds.signatureAlgorithms, hello.schemes ?? [...signatureSchemes, rsaPkcs1]),
     extend(kinds.supportedVersions, [version]),
     extend(kinds.pskModes, withFreshSecrets),
     extend(kinds.keyShares, shares),
@@ -107,7 +107,8 @@ export function readClientHello(body: Bytes): ClientHello {
   const shares = find(extensions, kinds.keyShares);
   const tickets = find(extensions, kinds.preSharedKeys);
   const modes = find(extensions, kinds.pskModes);
-  const hasSchemes = find(extensions, kinds.signatureAlgorithms) !== undefined;
+  const schemes = find(extensions, kinds.signatureAlgorithms) ?? [];
+  const hasSchemes = schemes.length > 0;
   const isWhole = tickets === undefined ? hasSchemes && offered !== undefined : modes !== undefined;
   if (!isWhole || (offered === undefined) !== (shares === undefined)) refuse('missing_extension');
   if (tickets !== undefined) {
@@ -125,6 +126,7 @@ export function readClientHello(body: Bytes): ClientHello {
       return group === undefined ? [] : [{ group, share }];
     }),
     identities: usable?.identities.map(({ identity }) => identity) ?? [],
+    schemes,
     binders: usable?.binders ?? [],
     hasEarlyData: find(extensions, kinds.earlyData) !== undefined,
   };

@@ -1,6 +1,7 @@
 /** The state of a node whose connections are sockets. */
 import type { Setting } from '../connection.ts';
 import type { Host } from '../host.ts';
+import { ticketSeconds } from './handshake.ts';
 import { recordBytesMax } from './records.ts';
 
 /** The node names of the local and the remote end of every connection. */
@@ -30,5 +31,6 @@ export function hostWith(given: Pick<Host, 'credentials' | 'today'> & Partial<Se
     connections: new Map(),
     tickets: new Map(),
     issued: new Map(),
+    ticketDays: ticketSeconds / 86_400,
   };
 }

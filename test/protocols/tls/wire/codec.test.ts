@@ -181,7 +181,7 @@ describe('malformed input gets the right alert', () => {
     ],
     ['a short Finished', '1400000401020304', 'decode_error'],
     ['more behind a Finished', `${Finished}${Finished}`, 'unexpected_message'],
-    ['a request for a certificate', '0d00000401000000', 'unexpected_message'],
+    ['a request for a certificate without extensions', '0d00000401000000', 'decode_error'],
     ['a key update of a third kind', '1800000102', 'illegal_parameter'],
     ['an oversized message', '0bffffff', 'decode_error'],
     ['no message at all', '', 'unexpected_message'],

@@ -137,7 +137,7 @@ describe('a recorded handshake', () => {
 });
 
 test('a server without room says so', () => {
-  const end = server({ capacity: 0 });
+  const end = server({ handshakesMax: 0 });
   end.connection.hear(hello);
   expect(end.connection.failure).toBe('internal_error');
   expect(end.said()).toBe('\x15\x03\x03\0\x02\x02\x50');

@@ -26,6 +26,7 @@ const long = 'to be read '.repeat(20_000);
 
 const opened: Server[] = [];
 afterEach(() => {
+  vi.restoreAllMocks();
   for (const server of opened.splice(0)) server.close();
 });
 
@@ -62,6 +63,7 @@ describe('our client and a server of node:tls', () => {
     ['Ed25519', {}],
     ['ECDSA with P-256', other],
     ['RSA', withRsa],
+    ['an optional client certificate', { requestCert: true, rejectUnauthorized: false }],
     ['no group but P-256', { ecdhCurve: 'P-256' }],
   ])('talk, with %s', async (_, options) => {
     const { port } = await serve(options);
@@ -75,15 +77,14 @@ describe('our client and a server of node:tls', () => {
     ['a second after it has expired', '2119-12-31T00:00:01Z'],
   ])('our client refuses a certificate %s', async (_, time) => {
     const { port } = await serve({});
-    const now = vi.spyOn(Date, 'now').mockReturnValue(Date.parse(time));
+    vi.spyOn(Date, 'now').mockReturnValue(Date.parse(time));
     const stream = dial(port);
-    now.mockRestore();
     stream.end('a');
     await expect(text(stream)).rejects.toThrow('certificate_expired');
   });
 
-  test('know each other by a ticket the second time', async () => {
-    const { port } = await serve({}, (socket) => {
+  test('know each other by a ticket the second time, for its lifetime', async () => {
+    const { port } = await serve({ sessionTimeout: 600 }, (socket) => {
       socket.once('data', () => socket.end(`${socket.isSessionReused()}`));
     });
     const node = tlsNode({ ca });
@@ -93,6 +94,8 @@ describe('our client and a server of node:tls', () => {
       return text(stream);
     };
     expect([await ask(), await ask()]).toEqual(['false', 'true']);
+    vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 602_000);
+    expect(await ask()).toBe('false');
   });
 
   test.each([
@@ -164,16 +167,17 @@ describe('our server and a client of node:tls', () => {
     expect(await text(socket)).toBe(long);
   });
 
-  test('know each other by a ticket the second time', async () => {
+  test.each([1, 3])('resume only within two hours, tried after %i', async (hours) => {
     const port = await serve();
     // Binders cover both hellos.
     const group = { ecdhCurve: 'X448:X25519' };
     const first = dial(port, group);
     const [session] = await once(first, 'session');
     first.end();
+    vi.spyOn(Date, 'now').mockReturnValue(Date.now() + hours * 3_600_000);
     const second = dial(port, { ...group, session });
     await once(second, 'secureConnect');
-    expect(second.isSessionReused()).toBe(true);
+    expect(second.isSessionReused()).toBe(hours < 2);
     second.end('again');
     expect(await text(second)).toBe('again');
   });
@@ -197,6 +201,7 @@ describe('our server and a client of node:tls', () => {
 
   test.each([
     ['an old version', { maxVersion: 'TLSv1.2' }, 'protocol version'],
+    ['another signature scheme', { sigalgs: 'rsa_pss_rsae_sha256' }, 'handshake failure'],
     ['another group', { ecdhCurve: 'X448' }, 'handshake failure'],
     ['another cipher suite', { ciphers: 'TLS_AES_256_GCM_SHA384' }, 'handshake failure'],
   ] as const)('do not talk if the client wants %s', async (_, options, reason) => {

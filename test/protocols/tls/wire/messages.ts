@@ -12,6 +12,7 @@ const clientHello = fc
     name: fc.domain(),
     shares: fc.uniqueArray(share, { minLength: 1, selector: ({ group }) => group }),
     tickets: fc.array(fc.tuple(bytes(1, 100), bytes(32)), { maxLength: 3 }),
+    schemes: fc.array(bytes(2), { minLength: 1 }),
     hasEarlyData: fc.boolean(),
   })
   .map(({ tickets, ...hello }) => ({
@@ -34,7 +35,10 @@ export const handshakes: fc.Arbitrary<Handshake> = fc.oneof(
     fc.tuple(schemes, bytes(0, 300)).map(([code, signature]) => ({ signature: code + signature })),
   ),
   typed('Finished', fc.record({ mac: bytes(32) })),
-  typed('NewSessionTicket', fc.record({ identity: bytes(1, 300), nonce: bytes(0, 255) })),
+  typed(
+    'NewSessionTicket',
+    fc.record({ identity: bytes(1, 300), nonce: bytes(0, 255), lifetime: fc.nat() }),
+  ),
   fc.constantFrom({ type: 'EndOfEarlyData' } as const, { type: 'KeyUpdate' } as const),
 );
 

@@ -6,7 +6,7 @@
 import { completeOperation } from '../lib/client/complete.ts';
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
 import { cancelTimer, send as sendMessage, setTimer } from '../lib/effects.ts';
-import type { Bytes, GiveUp, NodeId, Outcome, Program, Step } from '../protocol.ts';
+import type { Bytes, GiveUp, NodeId, Outcome, Program, Step, Time } from '../protocol.ts';
 import type { Controller } from './controller.ts';
 import type { Effects, Message, Transferred } from './message.ts';
 import { receiveAck, rto } from './reaction.ts';
@@ -34,7 +34,7 @@ export interface Client {
   /** The flow of that connection. If nothing is written in it, the next transfer opens a new connection. */
   readonly flow: Flow;
   readonly open: Transfer | undefined;
-  /** The time spent in transfers, in milliseconds. */
+  /** The time of the last step, in milliseconds. */
   readonly now: number;
 }
 
@@ -43,7 +43,7 @@ export interface ClientSetting extends FlowSetting {
   readonly packetBytes: number;
   /** The length of a tick. */
   readonly tickMillis: number;
-  /** The resolution of the client's clock, which the timer `beat` advances during a transfer. With 0 the clock stands still. */
+  /** The resolution of the client's clock. With 0 the clock stands still. */
   readonly clockTicks: number;
 }
 
@@ -54,7 +54,11 @@ interface Options extends ClientSetting {
 type ClientStep = Step<Client, Effects>;
 export type ClientProgram = Program<Client, Message, BlockTaken, Transfer, GiveUp, Effects>;
 
-const contextOf = ({ now }: Client, options: Options): Context => ({ ...options, now });
+const contextOf = ({ now }: Client, options: Options): Context => ({
+  ...options,
+  now,
+  granularity: options.clockTicks * options.tickMillis,
+});
 
 /** An empty text takes one packet. */
 const countOf = ({ bytes }: Transfer, { packetBytes }: Options) =>
@@ -103,7 +107,10 @@ const rtoTicks = ({ flow }: Client, { tickMillis }: Options): number =>
 const hasGrown = ({ flow }: Client, { initialWindow }: Options): boolean =>
   flow.window.cwnd > initialWindow;
 
-const clockTimer = ({ clockTicks }: Options): Effects => setTimer('beat', clockTicks);
+function at(state: Client, time: Time | undefined, { clockTicks, tickMillis }: Options): Client {
+  if (clockTicks === 0 || time === undefined) return state;
+  return { ...state, now: (time.monotonic - (time.monotonic % clockTicks)) * tickMillis };
+}
 
 function begin(before: Client, transfer: Transfer, options: Options): ClientStep {
   const isNew = before.flow.written === 0;
@@ -113,7 +120,7 @@ function begin(before: Client, transfer: Transfer, options: Options): ClientStep
   const { state, effects } = withTimer(sending, options);
   const taken = isNew ? takeBlock(connection) : [];
   const idle = hasGrown(before, options) ? [cancelTimer('idle')] : [];
-  return { state, effects: [...taken, ...effects, clockTimer(options), ...idle] };
+  return { state, effects: [...taken, ...effects, ...idle] };
 }
 
 function receiveFeedback(
@@ -125,9 +132,10 @@ function receiveFeedback(
   if (message.type !== 'Ack' || message.connection !== connection) return undefined;
   // An optimistic ACK, of a packet that was never sent, would open the window without evidence.
   if (message.acked > highestSent(flow)) return undefined;
-  const step = transmit(state, receiveAck(flow, message, contextOf(state, options)), options);
-  // A duplicate ACK does not restart the timer, because the retransmission may be lost too.
-  if (message.acked <= flow.acked) return step;
+  const reaction = receiveAck(flow, message, contextOf(state, options));
+  const step = transmit(state, reaction, options);
+  // A fast retransmit gets a whole RTO (RFC 6298, section 5). Further duplicate ACKs do not extend it, because it may be lost too.
+  if (message.acked <= flow.acked && reaction.sends.length === 0) return step;
   if (message.acked < flow.written) return withTimer(step, options);
   return end(step.state, { type: 'ok', output: { checksum: message.checksum } }, options);
 }
@@ -139,7 +147,7 @@ function end(
 ): ClientStep | undefined {
   const ended = completeOperation(state, outcome);
   const idle = hasGrown(state, options) ? [setTimer('idle', rtoTicks(state, options))] : [];
-  return ended && { ...ended, effects: [...ended.effects, cancelTimer('beat'), ...idle] };
+  return ended && { ...ended, effects: [...ended.effects, ...idle] };
 }
 
 export function clientProgram(controller: Controller, setting: ClientSetting): ClientProgram {
@@ -150,18 +158,14 @@ export function clientProgram(controller: Controller, setting: ClientSetting): C
       state: { self, connection: lastNumber(records), flow, open: undefined, now: 0 },
       effects: [],
     }),
-    call: (state, transfer) => begin(state, transfer, options),
-    receive: (state, message) => receiveFeedback(state, message, options),
-    timeout(state, timer) {
-      if (timer === 'retry')
-        return withTimer(
-          transmit(state, rto(state.flow, contextOf(state, options)), options),
-          options,
-        );
+    call: (state, transfer, time) => begin(at(state, time, options), transfer, options),
+    receive: (state, message, time) => receiveFeedback(at(state, time, options), message, options),
+    timeout(before, timer, time) {
+      const state = at(before, time, options);
       if (timer === 'idle')
         return { state: { ...state, flow: idleRestart(state.flow, options) }, effects: [] };
-      const now = state.now + options.clockTicks * options.tickMillis;
-      return { state: { ...state, now }, effects: [clockTimer(options)] };
+      const reaction = rto(state.flow, contextOf(state, options));
+      return withTimer(transmit(state, reaction, options), options);
     },
     // A part of the text may have arrived, so the next transfer opens a new connection.
     input: (state) => end({ ...state, flow }, { type: 'info', reason: 'gave up' }, options),

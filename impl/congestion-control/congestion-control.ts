@@ -45,7 +45,8 @@ export function congestionControl(
     protocolOf('congestion-control', programs, [...setting.clients.keys()]),
     congestionControlShapes,
   );
-  return withOptions(checked, setting, {
+  const timed = { ...checked, readsClock: setting.clockTicks > 0, storesTimes: false };
+  return withOptions(timed, setting, {
     fixed: ['windowMax', 'packetBytes'],
     changeable: [
       'clients',

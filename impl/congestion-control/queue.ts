@@ -52,7 +52,7 @@ export function gatewayProgram(
   function enqueue({ self, queue }: Gateway, packet: Packet): GatewayStep | undefined {
     const kept = makeRoom(queue, packet.sender);
     if (kept === undefined) return undefined;
-    const queued = { ...packet, marked: kept.length >= markThreshold };
+    const queued = { ...packet, marked: packet.marked || kept.length >= markThreshold };
     return {
       state: { self, queue: [...kept, queued] },
       effects: queue.length === 0 ? [service] : [],

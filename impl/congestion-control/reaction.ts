@@ -21,7 +21,8 @@ function isReacting({ phase }: Flow): boolean {
 }
 
 /** Advances the cumulative acknowledgement, and takes an RTT sample if it covers the timed packet. */
-function acknowledged(flow: Flow, { acked }: Feedback, { now, timeout }: Context): Flow {
+function acknowledged(flow: Flow, { acked }: Feedback, context: Context): Flow {
+  const { now, timeout, granularity } = context;
   const { measured } = flow.time;
   const isMeasured = measured !== undefined && acked >= measured.end;
   return {
@@ -29,7 +30,9 @@ function acknowledged(flow: Flow, { acked }: Feedback, { now, timeout }: Context
     acked,
     sent: Math.max(flow.sent, acked),
     dups: 0,
-    time: isMeasured ? afterRoundTrip(flow.time, now - measured.since, timeout) : flow.time,
+    time: isMeasured
+      ? afterRoundTrip(flow.time, now - measured.since, timeout, granularity)
+      : flow.time,
   };
 }
 
@@ -44,7 +47,9 @@ export function ack(flow: Flow, feedback: Feedback, context: Context): Transitio
   const isOver = phase === 'timeout' ? feedback.acked > recover : feedback.acked >= recover;
   if (phase === 'recovery' && !isOver) {
     const left = Math.max(0, dups + 1 - (feedback.acked - flow.acked));
-    return { flow: { ...after, dups: departed(left, after) }, sends: [feedback.acked + 1] };
+    // The ACK of a timed packet would have to wait for this retransmission.
+    const time = afterRetransmission(after.time);
+    return { flow: { ...after, time, dups: departed(left, after) }, sends: [feedback.acked + 1] };
   }
   const window = isReacting(flow) ? flow.window : grown(flow, feedback, context);
   return { flow: { ...after, window, phase: isOver ? 'open' : phase }, sends: [] };

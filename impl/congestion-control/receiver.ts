@@ -1,5 +1,5 @@
 /** The server reassembles each client's packets, and answers each with a cumulative ACK. Out-of-order packets expire. */
-import { withEntry } from '../lib/collections/sorted-map.ts';
+import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, send, setTimer } from '../lib/effects.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { Bytes, NodeId, Program, Step } from '../protocol.ts';
@@ -45,13 +45,13 @@ function fits(
 
 function reassemble(inbox: Inbox, { number, bytes }: Packet): Inbox {
   if (number <= inbox.acked) return inbox;
-  const outOfOrder = new Map(inbox.outOfOrder).set(number, bytes);
+  let outOfOrder = withEntry(inbox.outOfOrder, number, bytes);
   let { acked, checksum } = inbox;
   for (;;) {
     const due = outOfOrder.get(acked + 1);
     if (due === undefined) return { ...inbox, acked, checksum, outOfOrder };
     acked += 1;
-    outOfOrder.delete(acked);
+    outOfOrder = without(outOfOrder, acked);
     checksum = checksumOf(due, checksum);
   }
 }

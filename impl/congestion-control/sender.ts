@@ -33,6 +33,8 @@ export interface Context extends FlowSetting {
   readonly controller: Controller;
   /** In milliseconds. */
   readonly now: number;
+  /** The resolution of `now`. */
+  readonly granularity?: number;
 }
 
 export interface Transition {
@@ -82,7 +84,9 @@ export function send(flow: Flow, { windowMax, now }: Context): Transition {
   // Karn's rule: after a timeout, the packets up to `recover` are retransmissions, which give no RTT sample.
   const isTimed = flow.time.measured === undefined && last > flow.recover;
   const time = isTimed ? { ...flow.time, measured: { end: last, since: now } } : flow.time;
-  return { flow: { ...flow, sent: last, time }, sends };
+  // If the marked ACK covered all packets, the loss or mark of a new one is a new congestion event.
+  const phase = flow.phase === 'reduced' && acked >= flow.recover ? 'open' : flow.phase;
+  return { flow: { ...flow, sent: last, time, phase }, sends };
 }
 
 /**

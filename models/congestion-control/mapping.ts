@@ -63,22 +63,14 @@ const watched = 'alice';
 export const mapping = spec.mapping({
   abstraction: reusing((world) => {
     const { flow, connection } = clientOf(world, watched);
-    const { window, written, sent, acked, dups, phase, recover } = flow;
-    const { cwnd, ssthresh, credit } = window;
+    const { window, time: _, ...numbers } = flow;
     const server = world.nodes.get('server')?.state as Server | undefined;
     const inbox = server?.inboxes.get(watched);
-    const isKnown = written > 0 && inbox?.connection === connection;
+    const isKnown = flow.written > 0 && inbox?.connection === connection;
     const inOrder = Array.from({ length: isKnown ? inbox.acked : 0 }, (_, index) => index + 1);
     return {
-      written,
-      sent,
-      acked,
-      dups,
-      phase,
-      recover,
-      cwnd,
-      ssthresh,
-      credit,
+      ...numbers,
+      ...window,
       ...channelsIn(world),
       received: new Set([...inOrder, ...(isKnown ? inbox.outOfOrder.keys() : [])]),
     };

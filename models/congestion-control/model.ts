@@ -39,6 +39,10 @@ export const model = defineModel({
       change: 'an ECN mark reduces the window further, and an idle connection restarts its window',
       specification: 'changed',
     },
+    {
+      change: 'senders read the clock, and retransmissions restart timing',
+      specification: 'changed',
+    },
   ],
   recorded,
   configs: [

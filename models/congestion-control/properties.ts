@@ -22,7 +22,7 @@ import { highestSent } from '../../impl/congestion-control/sender.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
 import { isClient, senderRules } from './sender-rules.ts';
 
-const { received } = messageReaders<Message>();
+const { received, sent } = messageReaders<Message>();
 
 const isGateway = (_: unknown, node: string): boolean => node === 'gateway';
 const isServer = (_: unknown, node: string): boolean => node === 'server';
@@ -105,10 +105,7 @@ function stepPropertiesOf(setting: Setting): readonly StepProperty[] {
       { connection, acked: flow.acked - 1, marked: true },
       { connection: connection - 1, acked: flow.sent },
     ]),
-    timerBounds({
-      discard: [setting.reassemblyTicks, 2 * setting.reassemblyTicks],
-      beat: setting.clockTicks,
-    }),
+    timerBounds({ discard: [setting.reassemblyTicks, 2 * setting.reassemblyTicks] }),
     durableBeforeSent(),
   ];
 }
@@ -119,26 +116,25 @@ const oldest = (client: Client | undefined): string | undefined =>
 
 const expired = (step: TimedStep<Client>) => isTimer(step, 'retry') && oldest(step.before);
 
-function timedOf({
-  tickMillis,
-  initialWindow,
-  serviceTicks,
-  clockTicks,
-}: Setting): readonly TimedProperty[] {
+const transmitted = (step: TimedStep<Client>) =>
+  sent(step, 'Packet').some(({ number }) => number - 1 === step.after?.flow.acked) &&
+  oldest(step.after);
+
+function timedOf({ tickMillis, initialWindow, serviceTicks }: Setting): readonly TimedProperty[] {
   const rto = ({ flow }: Client): number => Math.ceil(flow.time.timeout / tickMillis);
   const isIdle = ({ open, flow }: Client): boolean =>
     open === undefined && flow.window.cwnd > initialWindow;
   return [
-    within<Client>('the oldest packet is acknowledged or times out within the RTO', {
+    within<Client>('the oldest packet is acknowledged or sent again within the RTO', {
       appliesTo: isClient,
       pending: oldest,
-      closes: expired,
+      closes: transmitted,
       ticks: rto,
     }),
-    notBefore<Client>('no timeout comes before the RTO', {
+    notBefore<Client>('a packet times out no sooner than an RTO after it was last sent', {
       appliesTo: isClient,
       opens: (step) =>
-        expired(step) || (oldest(step.after) !== oldest(step.before) && oldest(step.after)),
+        transmitted(step) || (oldest(step.after) !== oldest(step.before) && oldest(step.after)),
       cancels: ({ before, after }) => oldest(after) !== oldest(before) && oldest(before),
       forbids: expired,
       ticks: rto,
@@ -153,11 +149,6 @@ function timedOf({
       pending: isIdle,
       cancels: ({ event }) => event.type === 'call',
       ticks: rto,
-    }),
-    within<Client>('the clock of a sender runs during a transfer', {
-      appliesTo: isClient,
-      pending: ({ open, now }) => open && `${now}`,
-      ticks: clockTicks,
     }),
     within<Gateway>('the gateway forwards a packet within its service time', {
       appliesTo: isGateway,

@@ -2,18 +2,18 @@
 export const recorded = {
   states: {
     "MCCongestionControl.cfg": [2178, 4148, 37],
-    "MCCongestionControlMark.cfg": [1733, 3086, 28],
+    "MCCongestionControlMark.cfg": [1753, 3136, 28],
     "MCCongestionControlShared.cfg": [1725, 6215, 26],
     "MCCongestionControlFaults.cfg": [3807, 29115, 23],
-    "MCCongestionControlFaultsLarge.cfg": [143530, 1177653, 38],
+    "MCCongestionControlFaultsLarge.cfg": [138641, 1138532, 38],
     "MCFairShare.cfg": [729, 1458, 1],
-    "MCRttSampling.cfg": [107, 764, 7],
+    "MCRttSampling.cfg": [107, 795, 7],
   },
   costs: {
-    "messagesPerOperationWithFault": 26.8,
-    "bytesPerOperation": 2420,
-    "bytesPerOperationWithFault": 2200,
-    "messagesPerTickInOutage": 0.105,
+    "messagesPerOperationWithFault": 26.3,
+    "bytesPerOperation": 2400,
+    "bytesPerOperationWithFault": 2160,
+    "messagesPerTickInOutage": 0.08,
   },
   mutants: {
     "a partial ACK ends fast recovery": 3,

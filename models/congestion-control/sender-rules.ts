@@ -1,5 +1,5 @@
 /** Requirements on every sender. The specification follows only one with NewReno, and has no clock. */
-import { type NodeStep, type StepProperty, stepProperty } from 'lockstep/model';
+import { type NodeStep, type StepProperty, stepProperty, timeOf } from 'lockstep/model';
 import type { Client } from '../../impl/congestion-control/client.ts';
 import type { Setting } from '../../impl/congestion-control/congestion-control.ts';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
@@ -33,16 +33,14 @@ function violatedProperty(from: Flow, to: Flow): string | undefined {
 }
 
 /** RFC 6298. The estimator itself is that of impl/lib. */
-function rtoRules(step: Step, { timeout }: Setting): true | string {
-  const {
-    flow: { time },
-    now,
-  } = step.before;
-  const to = step.after.flow;
+function rtoRules(step: Step, { timeout, clockTicks, tickMillis }: Setting): true | string {
+  const [{ time }, { flow: to, now }] = [step.before.flow, step.after];
   if (isTimer(step, 'retry'))
     return to.time.timeout === Math.min(2 * time.timeout, timeout.most) || 'no backoff';
   if (time.measured === undefined || to.acked < time.measured.end)
     return to.time.timeout === time.timeout || 'the RTO changes without a sample';
+  const least = Math.min((to.time.smoothed?.trip ?? 0) + clockTicks * tickMillis, timeout.most);
+  if (to.time.timeout < least) return 'the RTO ignores the resolution of the clock';
   const sample = now - time.measured.since;
   const before = Math.abs((time.smoothed?.trip ?? sample) - sample);
   const after = Math.abs((to.time.smoothed?.trip ?? Infinity) - sample);
@@ -50,7 +48,7 @@ function rtoRules(step: Step, { timeout }: Setting): true | string {
 }
 
 /** RFC 9438, sections 4.2 to 4.8. A unit test compares the resulting rates with its tables. */
-function cubicRules({ before: { flow: from, now }, after: { flow: to } }: Step): true | string {
+function cubicRules({ before: { flow: from }, after: { flow: to, now } }: Step): true | string {
   const { cwnd, curve } = from.window;
   const { peak = 0, stage } = to.window.curve ?? {};
   if (isReacting(to) && !isReacting(from)) {
@@ -114,9 +112,11 @@ export function senderRules(setting: Setting): readonly StepProperty[] {
       reactionRules(step, setting),
     ),
     stepProperty<Client>(
-      "a sender's clock counts milliseconds",
-      (step) => isTimer(step, 'beat'),
-      ({ before, after }) => after.now - before.now === setting.clockTicks * setting.tickMillis,
+      "a sender's clock follows the monotonic clock",
+      (step) => continues(step) && step.before.flow !== step.after.flow,
+      ({ world, node, after }) =>
+        Math.abs(timeOf(world, node).monotonic - after.now / setting.tickMillis) <
+        setting.clockTicks,
     ),
     stepProperty<Client>(
       'an abandoned transfer may have arrived',

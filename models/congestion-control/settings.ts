@@ -8,11 +8,10 @@ import { anything, packetsMax } from './workload.ts';
 
 /**
  * A queue of one packet, and a server that discards out-of-order packets within an RTO, can make every packet cost the longest RTO.
- * That takes the timeout, the beats of the clock, and a window of packets with four events each.
+ * That takes the timeout, and a window of packets with four events each.
  */
-function settleEventsMax({ clients, timeout, tickMillis, clockTicks, windowMax }: Setting): number {
-  const beats = Math.ceil(timeout.most / tickMillis / clockTicks);
-  return clients.size * packetsMax * (1 + beats + 4 * windowMax);
+function settleEventsMax({ clients, windowMax }: Setting): number {
+  return clients.size * packetsMax * (1 + 4 * windowMax);
 }
 
 export const settings = defineSettings({

@@ -64,7 +64,7 @@ export const soak = defineSoak<Drawn>({
   recoversFrom: ['network outage', 'node down'],
   runs: 4,
   condition: true,
-  stress: { build: clusterOf, adaptsToDelay: true },
+  stress: { extended: true, build: clusterOf, adaptsToDelay: true },
   bounds: {
     recoveryTicks: (drawn) => 3 * transferTicks(drawn),
     failoverTicks: (drawn) => 2 * transferTicks(drawn),

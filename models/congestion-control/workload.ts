@@ -22,6 +22,7 @@ export const anything =
       ...freeClients(world, 5).flatMap((client) =>
         lengths.map((length) => transfer(client, text.slice(0, length))),
       ),
+      ...(world.clock ? [] : [{ type: 'elapse', ticks: 20 } as const]),
       ...giveUpAfter(world, world.time % 4 === 0 ? 30 : 120),
     ];
   };

@@ -91,13 +91,15 @@ Write(count) ==
     /\ UNCHANGED <<sent, acked, dups, phase, recover, window>>
     /\ UNCHANGED <<network, received>>
 
+\* If a marked ACK covered all packets, the reaction ends with the next one.
 Send ==
     /\ sent < written
     /\ Inflight < cwnd
     /\ sent - acked < MaxWindow
     /\ sent' = sent + 1
     /\ Transmit(sent + 1)
-    /\ UNCHANGED <<written, acked, dups, phase, recover, window>>
+    /\ phase' = IF phase = "reduced" /\ acked >= recover THEN "open" ELSE phase
+    /\ UNCHANGED <<written, acked, dups, recover, window>>
     /\ UNCHANGED <<queue, acks, received>>
 
 NextAck == Head(acks)

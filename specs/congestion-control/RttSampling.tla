@@ -34,12 +34,13 @@ Init == sent = 0 /\ highest = 0 /\ acked = 0 /\ timed = 0 /\ resent = {}
 \* After a timeout, the packets up to `highest' are retransmissions.
 MayTime(packet) == packet > highest
 
-\* The packets up to `last' are sent. One packet is timed at a time.
+\* The packets up to `last' are sent. Any one of them is timed, one at a time.
 Send(last) ==
     /\ last > sent
     /\ sent' = last
     /\ highest' = Max(highest, last)
-    /\ timed' = IF timed = 0 /\ MayTime(last) THEN last ELSE timed
+    /\ LET new == {p \in sent + 1..last : MayTime(p)}
+       IN  timed' \in IF timed = 0 /\ new # {} THEN new ELSE {timed}
     /\ resent' = resent \cup {p \in sent + 1..last : p <= highest}
     /\ UNCHANGED acked
 
@@ -59,12 +60,9 @@ ResendOldest ==
 
 FastRetransmit == ResendOldest /\ timed' = 0 /\ UNCHANGED sent
 
-\* A partial ACK retransmits a packet from before the fast retransmit. A
-\* packet that was sent since then stays timed.
-RetransmitNext ==
-    /\ ResendOldest
-    /\ timed # acked + 1
-    /\ UNCHANGED <<sent, timed>>
+\* A partial ACK retransmits a packet from before the fast retransmit. The
+\* ACK of a later packet has to wait for it, and so gives no sample either.
+RetransmitNext == ResendOldest /\ timed' = 0 /\ UNCHANGED sent
 
 Timeout == ResendOldest /\ timed' = 0 /\ sent' = acked + 1
 

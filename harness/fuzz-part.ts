@@ -2,7 +2,7 @@
 
 import { fuzz, seedOfProcess } from './conformance/checks/fuzz.ts';
 import { FuzzTally } from './conformance/fuzz/tally.ts';
-import { defineModel } from './conformance/model/define-model.ts';
+import { withStatedConfigs } from './stated-configs.ts';
 import type { Model } from './conformance/model/model.ts';
 import type { FuzzResult } from './conformance/result/fuzz-result.ts';
 import { defaultSeed } from './conformance/run/rounds.ts';
@@ -21,7 +21,7 @@ export async function fuzzModel(
   project: ProjectPaths,
   { seed = defaultSeed, events = fuzzEvents, onProgress, investigation }: FuzzModelOptions = {},
 ): Promise<FuzzResult> {
-  const model = defineModel(given);
+  const model = withStatedConfigs(given, project);
   const round = await fuzz(model, await loadFor(project, model.replay.config), {
     ...reportOptionsOf(project),
     seed: seedOfProcess(seed, 0),

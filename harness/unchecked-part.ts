@@ -1,5 +1,5 @@
 /** The part of `verify --details` that shows what is not checked. It has no verdict. */
-import { defineModel } from './conformance/model/define-model.ts';
+import { withStatedConfigs } from './stated-configs.ts';
 import type { Model } from './conformance/model/model.ts';
 import { branchesTaken } from './conformance/mutants/branch-coverage.ts';
 import type { UncheckedResult, Unobserved } from './conformance/result/unchecked-result.ts';
@@ -15,7 +15,7 @@ export async function uncheckedOf(
   seed: number | undefined,
 ): Promise<UncheckedResult> {
   const begun = performance.now();
-  const model = defineModel(given);
+  const model = withStatedConfigs(given, project);
   const modules = await uncomparedModules(model, project);
   const replaySpec = await loadFor(project, model.replay.config);
   const unobserved = unobservedIn(model, replaySpec, seed);

@@ -10,7 +10,8 @@ import {
   loadCompiler,
   withImports,
 } from '../../harness/conformance/api.ts';
-import { textOf } from '../../harness/files.ts';
+import { locateConfig, textOf } from '../../harness/files.ts';
+import { withStatedLength } from '../../harness/stated-configs.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { recorderOf } from '../models/recorded-file.ts';
 import { writeText } from '../repository.ts';
@@ -25,7 +26,7 @@ export async function updateExpected(
   if (wrong.length === 0) return [];
   const compiler = await loadCompiler();
   const pathOf = (file: string) => `${project.root}/${file}`;
-  const updated: string[] = [];
+  const updated = wrong.flatMap((result) => updateComment(project.specs, result));
   for (const [file, before] of withImports([project.model ?? ''], (each) => textOf(pathOf(each)))) {
     let text = before;
     for (const result of wrong) {
@@ -38,6 +39,16 @@ export async function updateExpected(
   }
   const rest = wrong.filter(({ config }) => !updated.includes(config));
   return model.recorded === undefined ? updated : [...updated, ...record(model, rest)];
+}
+
+/** Updates the length of the counterexample in a comment `EXPECT`, and returns the configuration if it has changed. */
+function updateComment(specs: string, result: CheckResult): readonly string[] {
+  const path = locateConfig(`${specs}/${result.config}`);
+  const [before = '', { states }] = [textOf(path), countsOf(result)];
+  const text = states === undefined ? before : withStatedLength(before, states);
+  if (text === before) return [];
+  writeText(path, text);
+  return [result.config];
 }
 
 /** Writes the counts that the model takes from `recorded`, and returns their configurations. */

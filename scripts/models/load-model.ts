@@ -3,6 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Model } from '../../harness/conformance/api.ts';
+import { withStatedConfigs } from '../../harness/stated-configs.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { protocolNames, root } from '../repository.ts';
@@ -29,7 +30,7 @@ export async function loadModel(name: string): Promise<Model> {
   // Written so that a bundler sees which files can be meant.
   const module: { readonly model?: Model } = await import(`../../models/${name}/model.ts`);
   if (module.model === undefined) throw new Error(`models/${name}/model.ts exports no \`model\``);
-  return module.model;
+  return withStatedConfigs(module.model, { specs: join(root, 'specs', name) });
 }
 
 const harness = `${pathToFileURL(join(root, 'harness')).href}/`;

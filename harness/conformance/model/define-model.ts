@@ -38,8 +38,8 @@ export interface ModelDefinition
   > {
   /** A check of each finished run, beside the object or instead of it. */
   readonly condition?: StatedCondition;
-  /** A configuration that is only named, or has no `expect`, must hold with the counts in `recorded`. */
-  readonly configs: readonly (string | Optional<ModelConfig, 'expect'>)[];
+  /** A configuration that is only named, or has no `expect`, must hold with the counts in `recorded`. Default: those with a comment `EXPECT`. */
+  readonly configs?: readonly (string | Optional<ModelConfig, 'expect'>)[];
   /** Random replay: generous bounds and a realistic network. */
   readonly replay: InEitherNames<Model['replay']>;
   /** Exhaustive refinement: small bounds, and the network of the specification. */
@@ -87,7 +87,7 @@ export function defineModel(given: ModelDefinition | CodeModelDefinition): Model
   const sections = renamedSections
     .filter((section) => definition[section] !== undefined)
     .map((section) => [section, withBothNames(definition[section])]);
-  const named = { ...definition, ...Object.fromEntries(sections) };
+  const named = { configs: [], ...definition, ...Object.fromEntries(sections) };
   const model = withRecorded(named) as Model & OlderModel;
   validateModel(model);
   return withChecksOf(model, model.replay.protocol);

@@ -6,6 +6,7 @@
 
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
@@ -38,13 +39,14 @@ export function firstConfiguration({
   return { epoch: 1, chain: founders, incarnation: Object.fromEntries(incarnations) };
 }
 
-/** Throws TypeError if the initial chain is empty, or has a node that is not a server. */
+/** Throws TypeError if the initial chain is empty, or has a node that is not a server, and RangeError for an invalid number. */
 export function chainReplication(options: ChainOptions): Protocol {
   const { servers, founders, clients, chainLength, attemptsMax = 6, asks = 'chain' } = options;
   const { master = 'master' } = options;
   if (founders.length === 0 || !founders.every((founder) => servers.includes(founder))) {
     throw new TypeError(`founders must be some of the servers: ${founders.join(', ')}`);
   }
+  checkPositive({ chainLength, attemptsMax });
   const firstConfig = firstConfiguration(options);
   const roles = {
     server: serverProgram({ master, firstConfig }),

@@ -73,6 +73,8 @@ export type Message =
   | Register
   | Probe
   | CaughtUp
+  | Of<'Ping', object>
+  | Of<'Pong', object>
   | Retire
   | Retired;
 

@@ -141,6 +141,11 @@ function receive(server: Server, message: Message): ServerStep | undefined {
       return receiveHandOver(server, { message });
     case 'Probe':
       return answerProbe(server);
+    case 'Ping':
+      return {
+        state: server,
+        effects: [send({ type: 'Pong', source: server.self, dest: server.master })],
+      };
     case 'Retire':
       return receiveRetire(server, { message }) ?? repeatRetired(server, message);
     default:

@@ -1,7 +1,7 @@
 /** The operations and inputs that chain-replication accepts. */
 
 import { operationShapes } from '../lib/key-value.ts';
-import { integer, name, oneOf, variants } from '../lib/validation/shape.ts';
+import { integer, name, oneOf, optional, variants } from '../lib/validation/shape.ts';
 import type { Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
 import type { MasterInput } from './master.ts';
@@ -14,7 +14,7 @@ export function chainReplicationShapes(master: NodeId, servers: readonly NodeId[
       [
         [master],
         variants<MasterInput>({
-          Failed: { server: oneOf(servers) },
+          Failed: { server: oneOf(servers), incarnation: optional(integer(1)) },
           Retire: { server: oneOf(servers) },
         }),
       ],

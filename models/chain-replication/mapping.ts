@@ -25,6 +25,7 @@ import type {
 } from '../../impl/chain-replication/message.ts';
 import { emptyServer, type Server } from '../../impl/chain-replication/server.ts';
 import { isQuery } from '../../impl/chain-replication/store.ts';
+import { cached } from '../lib/cached.ts';
 
 const masterName = 'master';
 
@@ -100,10 +101,8 @@ function received(context: MappingContext, message: Message): Mapped {
       return ['ReceiveRetired', body];
     case 'Register':
       return registered(before, message.source, message.incarnation);
-    case 'Probe':
-    case 'CaughtUp':
-      return stutter;
     default:
+      if (unspecified.includes(message.type)) return stutter;
       return [isIgnored(context) ? 'Discard' : `Receive${message.type}`, node, message.source];
   }
 }
@@ -147,7 +146,10 @@ const actionOfTimer: Readonly<Record<string, string>> = {
   retry: 'Abandon',
 };
 
-function due({ node }: MappingContext, timer: string): Mapped {
+function due({ node, before, after }: MappingContext, timer: string): Mapped {
+  const chainIn = (world: World) => stateOf<Master>(world, masterName).config.chain;
+  const removed = chainIn(before).find((server) => !chainIn(after).includes(server));
+  if (removed !== undefined) return ['RemoveServer', removed];
   const action = actionOfTimer[timer];
   return action === undefined ? stutter : [action, node];
 }
@@ -178,15 +180,15 @@ export function isDatagram(type: string): boolean {
   return type === 'VersionQuery' || type === 'VersionReply' || type === 'Request';
 }
 
-/**
- * All messages ever sent outside the queues. `Register`, `Probe` and `CaughtUp` are omitted: the spec's master reads that state
- * directly.
- */
+/** The master of the specification reads the state of servers directly. */
+const unspecified = ['Register', 'Probe', 'CaughtUp', 'Ping', 'Pong'];
+
+/** All messages ever sent outside the queues. */
 function messages(world: World): ReadonlySet<unknown> {
   const known = bodies.get(world.network.everSent);
   if (known !== undefined) return known;
   const all = (world.network.everSent as readonly Message[]).filter(
-    ({ type }) => !['Register', 'Probe', 'CaughtUp'].includes(type),
+    ({ type }) => !unspecified.includes(type),
   );
   const found = new Set(all.map((message) => bodyOf(message, world)));
   bodies.set(world.network.everSent, found);
@@ -196,7 +198,7 @@ const bodies = new WeakMap<object, ReadonlySet<unknown>>();
 
 /** A message without its envelope, as the spec has it. */
 function bodyOf(message: Message, world: World): unknown {
-  return remembered(copiesIn(world), message, () => {
+  return remembered(copiesOf(world.protocol), message, () => {
     const { source: _, dest: __, ...body } = message;
     const content = Object.entries(body).map(([name, value]) =>
       name === 'config'
@@ -209,7 +211,7 @@ function bodyOf(message: Message, world: World): unknown {
 
 /** `incarnation` is a function of servers, also where the code leaves a server out. */
 function toConfiguration(config: Configuration, world: World): unknown {
-  return remembered(copiesIn(world), config, () => {
+  return remembered(copiesOf(world.protocol), config, () => {
     const { epoch, chain, incarnation } = config;
     const lives = serversOf(world).map((server) => [server, incarnation[server] ?? 0] as const);
     return { epoch, chain, incarnation: new Map(lives) };
@@ -240,26 +242,10 @@ function remembered(copies: Copies, original: object, convert: () => unknown): u
 const plainCopies: Copies = new WeakMap();
 
 /** Copies that list all servers are valid for one protocol only: `noView` is part of every one. */
-function copiesIn({ protocol }: World): Copies {
-  let copies = copiesOfProtocol.get(protocol);
-  if (copies === undefined) {
-    copies = new WeakMap();
-    copiesOfProtocol.set(protocol, copies);
-  }
-  return copies;
-}
-const copiesOfProtocol = new WeakMap<object, Copies>();
+const copiesOf = cached((_: World['protocol']): Copies => new WeakMap());
 
-function serversOf({ protocol }: World): readonly NodeId[] {
-  let servers = serverNames.get(protocol);
-  if (servers === undefined) {
-    const { nodes, clients } = protocol;
-    servers = nodes.filter((node) => node !== masterName && !clients.includes(node));
-    serverNames.set(protocol, servers);
-  }
-  return servers;
-}
-const serverNames = new WeakMap<object, readonly NodeId[]>();
+const serversOf = ({ protocol: { nodes, clients } }: World): readonly NodeId[] =>
+  nodes.filter((node) => node !== masterName && !clients.includes(node));
 
 function nodeOf({ nodes }: World, name: NodeId): NodeWorld {
   return nodes.get(name) as NodeWorld;

@@ -1,4 +1,4 @@
-/** The model of chain replication: configurations, scopes and required evidence. */
+/** The model of chain replication: scopes and required evidence. */
 
 import { defineModel, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
@@ -23,57 +23,6 @@ const link = links(servers);
 function options(network: 'copies' | 'set'): WorldOptions {
   return { link, network };
 }
-
-/** The configurations with TLC's results: safety and liveness, reachability, and negative controls. */
-const configs = [
-  'MCChainReplication.cfg',
-  'MCChainReplicationExtendLarge.cfg',
-  'MCChainReplicationReturn.cfg',
-  'MCChainReplicationRetire.cfg',
-  'MCChainReplicationRetireAll.cfg',
-  'MCChainReplicationClientCrash.cfg',
-  'MCChainReplicationLiveness.cfg',
-  'MCChainReplicationLivenessLarge.cfg',
-  'MCChainReplicationLivenessReturnLarge.cfg',
-  {
-    file: 'MCChainReplicationBrokenLivenessNoSurvivor.cfg',
-    expect: { violation: 'EveryWriteCommitsAnywayProp' },
-  },
-  {
-    file: 'MCChainReplicationBrokenLivenessNoResend.cfg',
-    expect: { violation: 'EveryWriteCommitsProp' },
-  },
-  'MCChainReplicationLarge.cfg',
-  {
-    file: 'MCChainReplicationDebugHandedOver.cfg',
-    expect: { violation: 'DebugHandedOver', states: 6 },
-  },
-  {
-    file: 'MCChainReplicationDebugRepaired.cfg',
-    expect: { violation: 'DebugRepaired', states: 10 },
-  },
-  {
-    file: 'MCChainReplicationBrokenJoining.cfg',
-    expect: { violation: 'DurableEverywhereInv', states: 8 },
-  },
-  'MCCraq.cfg',
-  'MCCraqCrash.cfg',
-  'MCCraqExtend.cfg',
-  'MCCraqBounded.cfg',
-  'MCCraqLiveness.cfg',
-  'MCCraqBoundedLarge.cfg',
-  'MCCraqLivenessLarge.cfg',
-  {
-    file: 'MCCraqBrokenLivenessNoSurvivor.cfg',
-    expect: { violation: 'EveryReadAnsweredAnywayProp' },
-  },
-  { file: 'MCCraqDebugDirtyRead.cfg', expect: { violation: 'DebugDirtyRead', states: 12 } },
-  { file: 'MCCraqBrokenBounded.cfg', expect: { violation: 'BoundedReadsAtomicProp', states: 8 } },
-  {
-    file: 'MCCraqBrokenBoundedObject.cfg',
-    expect: { violation: 'CraqRefinesReplicatedObject', states: 8 },
-  },
-] as const;
 
 /** A staleness bound that is never reached. */
 export const boundMax = 1;
@@ -122,7 +71,6 @@ export const model = defineModel({
   ],
   revisions: [mapsSorted],
   recorded,
-  configs,
   mapping,
   stepProperties,
   timed,

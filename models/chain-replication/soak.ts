@@ -25,13 +25,18 @@ const attemptsMax = 6;
 function operator(view: SoakView): readonly Event[] {
   const { setting, now, state } = view;
   const chain = chainOf(view);
-  const failed = chain.filter((server) => state(server) === undefined);
+  // A server that is up is reported late: its previous incarnation has failed.
+  const reports = chain.flatMap((server) => {
+    const [up, { config }] = [state<Server>(server), state('master') as Master];
+    const incarnation = up ? up.incarnation - 1 : config.incarnation[server];
+    return incarnation ? [input('master', { type: 'Failed', server, incarnation })] : [];
+  });
   const retired = serversOf(setting).filter(
     (server) => !chain.includes(server) && state<Server>(server)?.role === 'Retired',
   );
   const retiring = now >= 40 && now < 100 ? chain.slice(0, 1) : [];
   return [
-    ...failed.map((server) => input('master', { type: 'Failed', server })),
+    ...reports,
     ...retired.flatMap((server) => [crash(server), restart(server)]),
     ...retiring.map((server) => input('master', { type: 'Retire', server })),
   ];
@@ -75,6 +80,7 @@ export const soak = defineSoak<Setting>({
   // A new server receives the whole history, at one update in each tick.
   settleTicks: 500,
   stress: {
+    extended: true,
     build: chainReplication,
     waived: {
       'other options': 'servers store no data, and a restart must wait until a successor has it',

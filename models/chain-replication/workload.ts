@@ -8,6 +8,7 @@ import {
   type FinishedRun,
   idleTimer,
   type NodeId,
+  type NodeWorld,
   openOperation,
   type World,
 } from 'lockstep/model';
@@ -86,14 +87,16 @@ function calls(world: World, { operations, callsMax }: WorkloadOptions): Event[]
   });
 }
 
-/**
- * A server that has restarted reports its own failure, see `Register` in impl/chain-replication/message.ts.
- */
+/** The last failure of each server, also after it has rejoined. A report of the first incarnation need not name it while it is down. */
 function failures(world: World): Event[] {
   const { config } = masterOf(world);
   if (config.chain.length <= 1) return [];
-  const down = config.chain.filter((server) => world.nodes.get(server)?.up !== true);
-  return down.map((server) => toMaster({ type: 'Failed', server }));
+  return config.chain.flatMap((server) => {
+    const { up, records } = world.nodes.get(server) as NodeWorld;
+    const incarnation = records.length - Number(up);
+    const named = up || incarnation > 1 ? { incarnation } : {};
+    return incarnation === 0 ? [] : [toMaster({ type: 'Failed', server, ...named })];
+  });
 }
 
 function retirements(world: World, { retirable, retiredMax }: WorkloadOptions): Event[] {

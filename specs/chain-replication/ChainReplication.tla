@@ -248,4 +248,4 @@ Fairness ==
 Spec == Init /\ [][Next]_vars
 FairSpec == Spec /\ Fairness
 =============================================================================
-Properties: ChainProperties.tla.  Sizes and times: README.md.
+Properties: ChainProperties.tla.

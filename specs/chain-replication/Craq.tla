@@ -166,4 +166,4 @@ Bounded == INSTANCE BoundedObject WITH
 CraqRefinesReplicatedObject == Bounded!Spec
 CraqRefinesBoundedObject == Bounded!BoundedSpec
 =============================================================================
-Checked with the MCCraq*.cfg.  Sizes and times: README.md.
+Checked with the MCCraq*.cfg.

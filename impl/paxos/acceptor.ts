@@ -7,6 +7,7 @@
  *
  * An empty register takes no memory once all acceptors have accepted that it is empty. The acceptor keeps only the highest ballot
  * of all removed registers. A register without a cell refuses lower ballots, so a delayed proposal cannot restore an old value.
+ * That watermark can rise faster than a distant client can follow it, so a refusal pins it for the key until the client has retried.
  */
 
 import { type LargeMap, valueAt, withoutKey, withValue } from '../lib/collections/large-map.ts';
@@ -23,6 +24,16 @@ export interface Acceptor {
   readonly cells: LargeMap<Cell>;
   /** The highest ballot of any removed register. */
   readonly removed: Ballot;
+  /** At most one for each client. A crash loses them, which only raises watermarks. */
+  readonly pins: readonly Pin[];
+}
+
+/** An earlier value of `removed`. The key has had no cell since, so later removals were of other registers. */
+interface Pin {
+  readonly key: string;
+  readonly removed: Ballot;
+  /** The ballot that was refused. */
+  readonly ballot: Ballot;
 }
 
 export interface Cell {
@@ -33,10 +44,15 @@ export interface Cell {
 
 export type AcceptorStep = Step<Acceptor, PaxosEffect>;
 
+/** The register was removed in no higher ballot than this one. */
+export function watermarkOf({ pins, removed }: Acceptor, key: string): Ballot {
+  return pins.find((pin) => pin.key === key)?.removed ?? removed;
+}
+
 /** Without a cell the register is new or was removed, and the acceptor cannot tell which. */
-function cellOf({ cells, removed }: Acceptor, key: string): Cell {
+function cellOf(state: Acceptor, key: string, removed = watermarkOf(state, key)): Cell {
   const accepted = { ballot: noBallot, register: emptyRegister(removed) };
-  return valueAt(cells, key) ?? { promised: removed, accepted };
+  return valueAt(state.cells, key) ?? { promised: removed, accepted };
 }
 
 /** @spec CasPaxos!Promise */
@@ -47,7 +63,9 @@ export function promise(
   const { promised, accepted: last } = cellOf(state, key);
   if (!isBelow(promised, ballot)) return undefined;
   const reply = send({ type: 'Promise', source: state.self, dest, key, ballot, last });
-  return write(state, { type: 'promise', key, ballot }, reply);
+  const removed = watermarkOf(state, key);
+  const pinned = isSame(removed, state.removed) ? {} : { removed };
+  return write(state, { type: 'promise', key, ballot, ...pinned }, reply);
 }
 
 /** @spec CasPaxos!Accept */
@@ -59,7 +77,7 @@ export function accept(
   if (!isBelow(accepted.ballot, ballot)) return undefined;
   if (isBelow(ballot, promised)) return undefined;
   // A late copy of the proposal that was removed.
-  if (isSame(ballot, state.removed)) return undefined;
+  if (isSame(ballot, watermarkOf(state, key))) return undefined;
   const reply = send({ type: 'Accepted', source: state.self, dest, key, ballot });
   return write(state, { type: 'acceptance', key, ballot, register }, reply);
 }
@@ -92,7 +110,7 @@ function confirm(state: Acceptor, message: MessageOf<'Confirm'>): AcceptorStep |
     return { state, effects: [send({ type, ...about })] };
   }
   // A late copy: this very register is removed already.
-  if (isSame(ballot, state.removed)) return undefined;
+  if (isSame(ballot, watermarkOf(state, key))) return undefined;
   return { state, effects: [send({ type: 'Absent', ...about })] };
 }
 
@@ -105,7 +123,16 @@ function refuse(
   const { promised } = cellOf(state, key);
   if (!isBelow(ballot, promised)) return undefined;
   const refused = send({ type: 'Refused', source: state.self, dest, key, ballot, promised });
-  return { state, effects: [refused, ...report(state, message)] };
+  const next = message.type === 'Prepare' ? withPin(state, message) : state;
+  return { state: next, effects: [refused, ...report(state, message)] };
+}
+
+function withPin(state: Acceptor, { key, ballot }: MessageOf<'Prepare'>): Acceptor {
+  if (valueAt(state.cells, key) !== undefined) return state;
+  const own = state.pins.find((pin) => pin.ballot.client === ballot.client);
+  if (own !== undefined && own.ballot.number >= ballot.number) return state;
+  const others = state.pins.filter((pin) => pin !== own);
+  return { ...state, pins: [...others, { key, ballot, removed: watermarkOf(state, key) }] };
 }
 
 /**
@@ -137,12 +164,13 @@ function withRecord(state: Acceptor, record: AcceptorRecord): Acceptor {
   const accepted =
     record.type === 'acceptance'
       ? { ballot, register: record.register }
-      : cellOf(state, key).accepted;
-  return { ...state, cells: withValue(state.cells, key, { promised: ballot, accepted }) };
+      : cellOf(state, key, record.removed).accepted;
+  const pins = state.pins.filter((pin) => pin.key !== key);
+  return { ...state, pins, cells: withValue(state.cells, key, { promised: ballot, accepted }) };
 }
 
 function stateOf(self: NodeId, records: readonly AcceptorRecord[]): Acceptor {
-  const empty: Acceptor = { self, formatted: false, cells: new Map(), removed: noBallot };
+  const empty: Acceptor = { self, formatted: false, cells: new Map(), removed: noBallot, pins: [] };
   return records.reduce(withRecord, empty);
 }
 

@@ -57,7 +57,14 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { type: T
 export type AcceptorRecord =
   /** The first record of a disk, with the highest ballot of any removed register. */
   | { readonly type: 'formatted'; readonly removed: Ballot }
-  | { readonly type: 'promise' | 'removal'; readonly key: string; readonly ballot: Ballot }
+  /** `removed`: the watermark of a new cell, if it was pinned. */
+  | {
+      readonly type: 'promise';
+      readonly key: string;
+      readonly ballot: Ballot;
+      readonly removed?: Ballot;
+    }
+  | { readonly type: 'removal'; readonly key: string; readonly ballot: Ballot }
   | {
       readonly type: 'acceptance';
       readonly key: string;

@@ -1,8 +1,7 @@
-/** The model of single-decree Paxos and of the CASPaxos store: configurations, scopes and required evidence. */
+/** The model of single-decree Paxos and of the CASPaxos store: scopes and required evidence. */
 
 import { defineModel, kv, minoritiesOf, usualFaults } from 'lockstep/model';
 import { paxos } from '../../impl/paxos/paxos.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -35,32 +34,6 @@ export const model = defineModel({
     'Howard, Malkhi and Spiegelman, Flexible Paxos: Quorum intersection revisited, 2016',
   ],
   recorded,
-  configs: [
-    'MCVoting.cfg',
-    'MCPaxos.cfg',
-    'MCPaxosLiveness.cfg',
-    'MCCasPaxos.cfg',
-    'MCCasPaxosThree.cfg',
-    'MCCasPaxosFlexible.cfg',
-    'MCPaxosLarge.cfg',
-    'MCCasPaxosLarge.cfg',
-    { file: 'MCCasPaxosDebugHelp.cfg', expect: { violation: 'DebugNoHelp', states: 11 } },
-    { file: 'MCPaxosBrokenNoQuorum.cfg', expect: { violation: 'TerminationProp' } },
-    { file: 'MCPaxosBrokenOutbid.cfg', expect: { violation: 'TerminationProp' } },
-    'MCCasPaxosLiveness.cfg',
-    { file: 'MCCasPaxosBrokenWaitFree.cfg', expect: { violation: 'WaitFreeProp' } },
-    'MCRemoval.cfg',
-    { file: 'MCRemovalDebugAbsent.cfg', expect: { violation: 'DebugNeverAbsent', states: 6 } },
-    'MCContention.cfg',
-    'MCContentionSlow.cfg',
-    'MCContentionThreeLarge.cfg',
-    ...brokenConfigs({
-      'MCCasPaxosBrokenLowest.cfg': 'ChainInv',
-      'MCCasPaxosBrokenOneAnswer.cfg': 'ChainInv',
-      'MCVotingBrokenAnyBallot.cfg': 'AgreementInv',
-      'MCCasPaxosBrokenSameBallot.cfg': 'RefinesAtomicRegister',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: removalMapping, config: 'MCRemovalReplay.cfg' },

@@ -12,7 +12,7 @@ import {
 } from 'lockstep/model';
 import { blockSize } from '../../impl/lib/client/request-numbers.ts';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
-import { type Acceptor, isRequest } from '../../impl/paxos/acceptor.ts';
+import { type Acceptor, isRequest, watermarkOf } from '../../impl/paxos/acceptor.ts';
 import { type Ballot, isBelow, isSame } from '../../impl/paxos/ballot.ts';
 import type { Client } from '../../impl/paxos/client.ts';
 import type { CollectingAcceptor } from '../../impl/paxos/collector.ts';
@@ -56,9 +56,9 @@ function remembers({ recent }: Register, { client, number }: Ballot): boolean {
   return recent.some(({ ballot }) => ballot.client === client && ballot.number === number);
 }
 
-/** Without a cell, the highest removed ballot stands for the promise. */
-function promiseFor({ cells, removed }: Acceptor, key: string): Ballot {
-  return valueAt(cells, key)?.promised ?? removed;
+/** Without a cell, the watermark stands for the promise. */
+function promiseFor(state: Acceptor, key: string): Ballot {
+  return valueAt(state.cells, key)?.promised ?? watermarkOf(state, key);
 }
 
 function isAcceptorStep(step: NodeStep<Acceptor>): boolean {
@@ -150,7 +150,7 @@ const ofAcceptors = [
     (step) =>
       sent(step, 'Absent').every(
         ({ key, ballot }) =>
-          !valueAt(step.after.cells, key) && !isBelow(step.after.removed, ballot),
+          !valueAt(step.after.cells, key) && !isBelow(watermarkOf(step.after, key), ballot),
       ),
   ),
   stepProperty<Acceptor>(
@@ -167,7 +167,7 @@ const ofAcceptors = [
       sent(step, 'Promise').some(({ key }) => !valueAt(step.before.cells, key)),
     (step) =>
       sent(step, 'Promise').every(
-        ({ last }) => !isBelow(last.register.forgotten, step.before.removed),
+        ({ key, last }) => !isBelow(last.register.forgotten, watermarkOf(step.before, key)),
       ),
   ),
 ];

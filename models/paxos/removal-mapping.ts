@@ -9,12 +9,16 @@ import {
   defineSignature,
   type MappingContext,
   type NodeId,
-  stutter,
   type World,
 } from 'lockstep/model';
 import { type BlockTaken, blockSize } from '../../impl/lib/client/request-numbers.ts';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
-import { type Acceptor, acceptorProgram, isRequest } from '../../impl/paxos/acceptor.ts';
+import {
+  type Acceptor,
+  acceptorProgram,
+  isRequest,
+  watermarkOf,
+} from '../../impl/paxos/acceptor.ts';
 import { type Ballot, noBallot } from '../../impl/paxos/ballot.ts';
 import type { AcceptorRecord, Message } from '../../impl/paxos/message.ts';
 import { acceptorsOf, isSingleDecree } from './mapping.ts';
@@ -53,7 +57,7 @@ export const removalMapping = spec.mapping({
     return {
       promised: ballots(({ cells }) => valueAt(cells, key)?.promised),
       accepted: ballots(({ cells }) => valueAt(cells, key)?.accepted.ballot),
-      watermark: ballots(({ removed }) => removed),
+      watermark: ballots((state) => watermarkOf(state, key)),
       lost: new Set(
         states.flatMap(({ self, formatted }) =>
           !formatted && hasReplied(world, self) ? [self] : [],
@@ -65,8 +69,26 @@ export const removalMapping = spec.mapping({
       announced: new Set(sent('Remove').map(({ ballot }) => numberOf(world, ballot))),
     };
   },
-  actions: { deliver: delivered, loseDisk: ({ node }) => ['LoseDisk', node], crash: stutter },
+  actions: {
+    deliver: (context) => [
+      ...delivered(context),
+      ...(context.after.nodes.get(context.node)?.up ? raised(context) : []),
+    ],
+    loseDisk: ({ node }) => ['LoseDisk', node],
+    crash: raised,
+  },
 });
+
+/** The watermark also rises when another register is removed, and when a pin ends. */
+function raised(context: MappingContext): readonly SpecAction[] {
+  const { before, after, node } = context;
+  if (!acceptorsOf(before).includes(node)) return [];
+  const [was, is] = [before, after].map((world) =>
+    numberOf(world, watermarkOf(stateOf(world, node), key)),
+  );
+  const isOwn = delivered(context).some(([name, , ballot]) => name === 'Remove' && ballot === is);
+  return was === is || isOwn ? [] : [['RaiseWatermark', node, is]];
+}
 
 function delivered({ before, after, node, effects }: MappingContext): readonly SpecAction[] {
   const isAcceptor = acceptorsOf(before).includes(node);
@@ -97,10 +119,8 @@ function unreported(world: World, node: NodeId): readonly SpecAction[] {
 }
 
 function written(world: World, node: NodeId, record: NodeRecord): readonly SpecAction[] {
-  if (typeof record === 'string' || record.type === 'formatted') return [];
+  if (typeof record === 'string' || record.type === 'formatted' || record.key !== key) return [];
   const ballot = numberOf(world, record.ballot);
-  if (record.key !== key)
-    return record.type === 'removal' ? [['RaiseWatermark', node, ballot]] : [];
   if (record.type === 'removal') return [['Remove', node, ballot]];
   return [[record.type === 'promise' ? 'Promise' : 'Accept', node, ballot]];
 }

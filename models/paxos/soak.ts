@@ -1,4 +1,4 @@
-/** The soak of paxos: three clients contend for a few registers, and two read keys that were never written. */
+/** The soak of paxos: three clients contend for a few registers, and two, one of them distant, read keys that were never written. */
 import { defineSoak, type NodeId, nodeNames, type SoakClientView } from 'lockstep/model';
 import type { Operation } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
@@ -47,8 +47,8 @@ function load(view: SoakClientView<Setting, CalledAt>): Operation {
   ]);
 }
 
-const contention =
-  'under contention a register may forget a request, which then ends with info; starvationTicks bounds the effect';
+/** A request ends with info only if a rival's has taken effect meanwhile, so at least one writer in three succeeds. */
+const errorRate = 1 - 1 / writers.length;
 
 const forgetful =
   'with a slow quorum, one request of each rival fills the register, so any number of answers in a row may be info';
@@ -71,6 +71,7 @@ export const soak = defineSoak<Setting, CalledAt>({
       collectTicks,
     }),
   delayTicks({ source, dest }, { distance, isLate }) {
+    if (source === 'erin' || dest === 'erin') return [1.8, 2.2];
     if (source === 'a3' && isLate) return [4, 8];
     const factor = source === 'carol' || dest === 'carol' ? distance : 1;
     return [0.3 * factor, 0.6 * factor];
@@ -90,14 +91,21 @@ export const soak = defineSoak<Setting, CalledAt>({
   runs: 5,
   // A register is collected after two periods, which are up to 40 ticks longer. A lost duel takes two more.
   settleTicks: 4 * (collectTicks + 40) + fourTimeouts,
-  stress: { build: paxos },
+  stress: {
+    extended: true,
+    build: paxos,
+    waived: {
+      'unequal distances':
+        'a near rival for the same key uses more rounds than a ballot with priority skips',
+    },
+  },
   bounds: {
     starvationTicks: fourTimeouts,
     recoveryTicks: faultTicks,
     failoverTicks: ({ remembered, isLate }) =>
       remembered < writers.length && isLate ? { waived: forgetful } : faultTicks,
-    errorRate: { waived: contention },
-    errorRateWithFault: { waived: contention },
+    errorRate,
+    errorRateWithFault: errorRate,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

@@ -26,8 +26,8 @@ Invoke(request) ==
     /\ UNCHANGED linearized
 
 \* One request, or several in one step: each of them once, and behind all that
-\* were executed before. So a request that begins after the answer to another
-\* one comes later than that one.
+\* were executed before. There are no answers here: that an answered request
+\* was executed is the guard IsChosen of CasPaxos!Answer.
 Linearize ==
     /\ linearized' \in Seq(invoked)
     /\ Len(linearized') > Len(linearized)

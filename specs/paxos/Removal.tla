@@ -87,7 +87,8 @@ Remove(a, b) ==
     /\ watermark' = [watermark EXCEPT ![a] = IF @ < b THEN b ELSE @]
     /\ UNCHANGED <<lost, reported, announced>>
 
-\* The acceptor drops the cell of another register.
+\* The acceptor has dropped the cell of another register.  It may apply that
+\* ballot to this register later, or never.
 RaiseWatermark(a, b) ==
     /\ a \notin lost
     /\ watermark[a] < b

@@ -91,6 +91,20 @@ test('an abandoned register is collected after one to three periods, while more 
   }
 });
 
+test('reads of absent keys do not starve a distant client that writes another key', () => {
+  const reads = Array.from({ length: 15 }, (_, n) => ({
+    at: 1 + n,
+    event: get('bob', `${n}`),
+  }));
+  const formats = acceptors.map((node) => ({ at: 0, event: format(node) }));
+  const { world } = timedRun(paxos({ acceptors, clients: ['alice', 'bob'] }), {
+    events: [...formats, { at: 1, event: put('alice', 'a') }, ...reads],
+    delay: ({ source, dest }) => (source === 'alice' || dest === 'alice' ? 2 : 0),
+    until: 15,
+  });
+  expect(world.history[0]).toMatchObject({ process: 'alice', outcome: { type: 'ok' } });
+});
+
 test('with acceptors on other machines, the operator is offered the command format', () => {
   const world = createWorld(paxos(nodes));
   const remote = { ...world.nodes.get('a3')!, up: false, state: undefined };

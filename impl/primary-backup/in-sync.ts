@@ -9,7 +9,7 @@ import type { NodeId } from '../protocol.ts';
 import { lengthOf } from './log.ts';
 import type { MessageOf, PrimaryBackupEffect } from './message.ts';
 import type { Replica, ReplicaStep } from './replica.ts';
-import { isSilent, type Serving } from './serving.ts';
+import { type CatchUp, isSilent, type Serving } from './serving.ts';
 import { writeQuorum } from './setting.ts';
 
 /** The replicas to which the primary ships its log. */
@@ -33,6 +33,7 @@ function safeIn(replica: Replica, serving: Serving, set: readonly NodeId[]): num
 export function safeLength(replica: Replica, serving: Serving): number {
   const { membership, proposed } = replica;
   const safe = safeIn(replica, serving, membership.inSync);
+  if (serving.catchUp?.isFinal) return Math.min(safe, serving.highWatermark);
   return proposed === null ? safe : Math.min(safe, safeIn(replica, serving, proposed));
 }
 
@@ -50,17 +51,43 @@ function wantedSet(replica: Replica, serving: Serving): readonly NodeId[] {
   return assigned.every((server) => next.includes(server)) ? assigned : next;
 }
 
+/** The wanted set, if it is another one and has every entry up to the high watermark. */
+function nextSet(replica: Replica, serving: Serving): readonly NodeId[] | undefined {
+  const inSync = wantedSet(replica, serving);
+  if (isSameSet(inSync, replica.membership.inSync)) return undefined;
+  if (safeIn(replica, serving, inSync) < serving.highWatermark) return undefined;
+  return inSync;
+}
+
+/**
+ * Under load, a replica that is slower than the write quorum never reaches the high watermark. So it catches up in rounds, as in
+ * section 4.2.1 of Ongaro's thesis. Once it has completed one in time, acknowledgements wait for it during one more.
+ */
+export function catchUpAfterBeat(replica: Replica, serving: Serving): CatchUp | null {
+  const { assigned, inSync } = replica.membership;
+  const { catchUpBeats } = replica.setting;
+  if (catchUpBeats === 0 || replica.proposed !== null || isSameSet(assigned, inSync)) return null;
+  const { catchUp: round, highWatermark: goal } = serving;
+  if (
+    round !== null &&
+    !round.isFinal &&
+    nextSet(replica, { ...serving, highWatermark: round.goal })
+  )
+    return { goal, beats: 0, isFinal: true };
+  if (round === null || round.beats + 1 >= catchUpBeats) return { goal, beats: 0, isFinal: false };
+  return { ...round, beats: round.beats + 1 };
+}
+
 /**
  * Proposes a set that already has every safe entry. The proposal is durable, because it may be committed after a restart.
  * @spec PrimaryBackup!Propose
  */
 export function propose(replica: Replica): ReplicaStep | undefined {
-  const { serving, membership } = replica;
+  const { serving } = replica;
   if (serving === null || replica.proposed !== null) return undefined;
-  const inSync = wantedSet(replica, serving);
-  if (isSameSet(inSync, membership.inSync)) return undefined;
-  if (safeIn(replica, serving, inSync) < serving.highWatermark) return undefined;
-  const state = { ...replica, proposed: inSync };
+  const inSync = nextSet(replica, serving);
+  if (inSync === undefined) return undefined;
+  const state = { ...replica, serving: { ...serving, catchUp: null }, proposed: inSync };
   return { state, effects: [persist({ type: 'proposed', inSync }), ...sendProposal(state)] };
 }
 

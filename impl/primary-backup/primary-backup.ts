@@ -6,6 +6,7 @@
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
@@ -35,6 +36,8 @@ export interface PrimaryBackupOptions {
   readonly lagMax?: number;
   /** The number of log entries that a replica retains. A backup that lacks more gets a snapshot. Default: 1000. */
   readonly logMax?: number;
+  /** For how many heartbeats acknowledgements may wait for a replica that joins. With 0, a distant one joins only when the load pauses. Default: 3. */
+  readonly catchUpBeats?: number;
   /** Default: no limit. */
   readonly epochMax?: number;
   /** Whether a client tries one server after another, or sends to all at once. Default: `one`. */
@@ -64,6 +67,12 @@ function settingOf(options: PrimaryBackupOptions): Setting {
   if (founder === undefined) throw new TypeError('there must be a replica');
   if (minInSync !== undefined && !(mode === 'synchronous' && minInSync >= 1))
     throw new RangeError('minInSync must be at least 1, and needs the synchronous mode');
+  checkPositive({ logMax, epochMax: options.epochMax ?? 1, minInSync: minInSync ?? 1 });
+  if (!(lagMax >= 0) || Math.floor(lagMax) !== lagMax)
+    throw new RangeError('lagMax must be a whole number, and at least 0');
+  const { catchUpBeats = 3 } = options;
+  if (!Number.isInteger(catchUpBeats) || catchUpBeats < 0)
+    throw new RangeError('catchUpBeats must be a whole number, and at least 0');
   const servers = [...replicas, ...standbys];
   if (zones !== undefined && !servers.every((server) => zones.has(server)))
     throw new RangeError('zones must have every server');
@@ -75,6 +84,7 @@ function settingOf(options: PrimaryBackupOptions): Setting {
     mode,
     lagMax,
     logMax,
+    catchUpBeats,
     minInSync,
     checksQuorum,
     registersDisks,
@@ -137,6 +147,7 @@ export function primaryBackup(options: PrimaryBackupOptions): Protocol {
         'zones',
         'lagMax',
         'logMax',
+        'catchUpBeats',
         'epochMax',
         'asks',
         'checksQuorum',

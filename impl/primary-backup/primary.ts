@@ -8,7 +8,14 @@ import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts'
 import { send } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
 import type { NodeId } from '../protocol.ts';
-import { adoptMembership, backupsOf, propose, safeLength, sendProposal } from './in-sync.ts';
+import {
+  adoptMembership,
+  backupsOf,
+  catchUpAfterBeat,
+  propose,
+  safeLength,
+  sendProposal,
+} from './in-sync.ts';
 import {
   divergencePoint,
   endOf,
@@ -68,8 +75,15 @@ export function acceptWrite(
   const { client, number } = request;
   if (serving === null) return undefined;
   if (!isNewRequest(serving.latest, client, number)) return undefined;
+  if (isBacklogged(replica, serving, client)) return undefined;
   const latest = recordRequest(serving.latest, client, number);
   return extend({ ...replica, serving: { ...serving, latest } }, { epoch, request });
+}
+
+/** Back-pressure: once `logMax` entries wait, a client that has given up on one of them cannot add another. */
+function isBacklogged({ log, setting }: Replica, serving: Serving, client: NodeId): boolean {
+  const isWaiting = serving.latest.get(client) !== serving.store.sessions.get(client)?.number;
+  return isWaiting && lengthOf(log) - serving.acked >= setting.logMax;
 }
 
 /** The entry is durable before it is shipped. */
@@ -216,7 +230,12 @@ function afterBeat(replica: Replica): Replica {
   );
   return {
     ...replica,
-    serving: { ...serving, silentBeats, transfers: transfersAfterBeat(serving) },
+    serving: {
+      ...serving,
+      silentBeats,
+      transfers: transfersAfterBeat(serving),
+      catchUp: catchUpAfterBeat(replica, serving),
+    },
   };
 }
 

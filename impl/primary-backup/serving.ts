@@ -18,6 +18,18 @@ export interface Serving {
   readonly silentBeats: ReadonlyMap<NodeId, number>;
   /** The backups that were sent a snapshot or many entries, and have confirmed nothing since. */
   readonly transfers: ReadonlyMap<NodeId, Transfer>;
+  /** Set while a change of the in-sync set waits for a replica that lags. */
+  readonly catchUp: CatchUp | null;
+}
+
+/** A round of catching up: see in-sync.ts. */
+export interface CatchUp {
+  /** The high watermark at its start. */
+  readonly goal: number;
+  /** The heartbeats since then. */
+  readonly beats: number;
+  /** In the final round the high watermark stands still. */
+  readonly isFinal: boolean;
 }
 
 /** The retransmission timeout and its remainder, in heartbeats. */
@@ -63,6 +75,7 @@ export function serve(log: Log): Serving {
     highWatermark: lengthOf(log),
     silentBeats: new Map(),
     transfers: new Map(),
+    catchUp: null,
   };
 }
 

@@ -16,7 +16,7 @@ export function assignmentProblem(
   zones: Zones,
 ): string | undefined {
   if (new Set(replicas).size < replicas.length) return 'must not name a replica twice';
-  if (replicas.length < minInSync) return `must have at least ${minInSync} replicas`;
+  if (replicas.length < minInSync) return `must have at least ${minInSync} replicas (minInSync)`;
   if (zones === undefined) return undefined;
   const used = replicas.map((replica) => zones.get(replica));
   const counts = [...new Set(used)].map((zone) => used.filter((other) => other === zone).length);

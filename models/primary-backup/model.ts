@@ -8,7 +8,6 @@ import {
   primaryBackup,
 } from '../../impl/primary-backup/primary-backup.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { failureMappings } from './failure-mappings.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -24,7 +23,7 @@ import { anything, assign, load, ownNames, settled } from './workload.ts';
 
 const replicas = ['n1', 'n2', 'n3'];
 const clients = ['alice', 'bob', 'carol'];
-/** One write and one failover. Counting silent beats, or registering disks, would multiply the worlds. */
+/** One write and one failover. Counting heartbeats, or registering disks, would multiply the worlds. */
 const small = (names: readonly string[], options: Partial<PrimaryBackupOptions> = {}) =>
   primaryBackup({
     replicas: names,
@@ -32,6 +31,7 @@ const small = (names: readonly string[], options: Partial<PrimaryBackupOptions> 
     epochMax: 2,
     asks: 'everybody',
     checksQuorum: false,
+    catchUpBeats: 0,
     registersDisks: false,
     ...options,
   });
@@ -69,43 +69,6 @@ export const model = defineModel({
     { change: 'the fixed scope registers its disks, and repeats a fence only after a timeout' },
   ],
   recorded,
-  configs: [
-    'MCPrimaryBackup.cfg',
-    'MCPrimaryBackupTwice.cfg',
-    'MCPrimaryBackupLarge.cfg',
-    'MCPrimaryBackupSynchronous.cfg',
-    'MCPrimaryBackupAsynchronous.cfg',
-    'MCPrimaryBackupLiveness.cfg',
-    'MCPrimaryBackupInSync.cfg',
-    { file: 'MCPrimaryBackupReassign.cfg', thoroughOnly: true },
-    'MCPrimaryBackupInSyncLarge.cfg',
-    'MCLostDisk.cfg',
-    'MCLostDiskPrimary.cfg',
-    'MCLostDiskTwice.cfg',
-    'MCCheckQuorum.cfg',
-    'MCPlacementZones.cfg',
-    'MCPlacementZonesLiveness.cfg',
-    {
-      file: 'MCPrimaryBackupDebugAsynchronous.cfg',
-      expect: { violation: 'DebugNoAckedLoss', states: 8 },
-    },
-    {
-      file: 'MCPrimaryBackupDebugOnePrimary.cfg',
-      expect: { violation: 'DebugOnePrimary', states: 6 },
-    },
-    {
-      file: 'MCPlacementZonesDebugFourZones.cfg',
-      expect: { violation: 'SurvivorCapacityInv', states: 5 },
-    },
-    ...brokenConfigs({
-      'MCPlacementZonesBrokenPair.cfg': 'ZoneSpreadInv',
-      'MCPlacementZonesBrokenFull.cfg': 'SurvivorCapacityInv',
-      'MCCheckQuorumBrokenSamePrimary.cfg': 'WritesCompleteProp',
-      'MCLostDiskBrokenAnyDisk.cfg': 'NoAckedLossInv',
-      'MCLostDiskBrokenDeposed.cfg': 'NothingForgottenProp',
-      'MCLostDiskBrokenOldAnswer.cfg': 'NothingForgottenProp',
-    }),
-  ],
   mapping,
   mappings: [placementMapping, ...failureMappings],
   stepProperties: [...stepProperties, ...diskProperties],

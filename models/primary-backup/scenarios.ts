@@ -81,6 +81,11 @@ const replication: readonly Scenario[] = [
       arrive('Append n3', 'Have', 'Propose', 'Membership'),
     )
     .expect(inSync, 'n1 n2 n3'),
+  scenario('a proposal for an assignment that the operator has withdrawn changes nothing')
+    .from('Kafka: KIP-497')
+    .play(work('n1', 'n2'), loseAll, assign('n1', 'n2'), arrive('Membership'))
+    .play(assign('n1', 'n2', 'n3'), work('coordinator', 'n1'))
+    .expect(inSync, 'n1 n2 n3'),
 ];
 
 const decide = (...decision: Decision) => input('placer', decision);

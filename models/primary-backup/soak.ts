@@ -105,7 +105,7 @@ export const soak = defineSoak<Setting>({
   ],
   runs: 9,
   ticks: 200,
-  stress: { build: (options, { loss }) => replaceable(options, loss) },
+  stress: { extended: true, build: (options, { loss }) => replaceable(options, loss) },
   bounds: {
     // A failover may be in progress, and a lost snapshot is sent again after three heartbeats.
     recoveryTicks: (setting) => failoverTicks(setting) + timeoutTicks + 3 * beatTicks,

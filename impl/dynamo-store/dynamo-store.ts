@@ -4,6 +4,7 @@ import { blockOf } from '../lib/client/request-numbers.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkQuorums, majority } from '../lib/quorum.ts';
+import { operationBytesMax } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './coordinator.ts';
@@ -57,7 +58,7 @@ export function dynamoStore(options: Options): Protocol<DynamoStoreProgram> {
       'smallLeafMax',
       'numbersAtOnce',
     ],
-    changeable: ['clients', 'pageMax', 'compares'],
+    changeable: ['clients', 'pageMax', 'pageBytes', 'compares'],
   });
 }
 
@@ -73,12 +74,16 @@ function settingOf(options: Options): Setting {
     throw new RangeError(`replicationFactor must be at most ${replicas.length}`);
   checkCount('virtualNodes', virtualNodes, 1);
   checkCount('pageMax', pageMax, 1);
+  const { pageBytes = operationBytesMax } = options;
+  checkCount('pageBytes', pageBytes, 1);
+  if (pageBytes > operationBytesMax)
+    throw new RangeError(`pageBytes must be at most ${operationBytesMax}`);
   checkCount('smallLeafMax', smallLeafMax, 0);
   const quorum = majority(replicationFactor);
   const { readQuorum = quorum, writeQuorum = quorum } = options;
   checkQuorums({ readQuorum, writeQuorum }, replicationFactor);
   const numbersAtOnce = blockOf(options.numbersAtOnce);
-  const sizes = { replicationFactor, readQuorum, writeQuorum, virtualNodes, pageMax };
+  const sizes = { replicationFactor, readQuorum, writeQuorum, virtualNodes, pageMax, pageBytes };
   return { replicas, spares, clients, ...sizes, smallLeafMax, numbersAtOnce, compares };
 }
 

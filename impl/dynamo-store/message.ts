@@ -78,6 +78,8 @@ export interface Setting {
   readonly virtualNodes: number;
   /** The largest number of items in the result of a query. Default: 100. */
   readonly pageMax: number;
+  /** The result of a query ends with the item that reaches this size. Default and maximum: 4 MiB. */
+  readonly pageBytes: number;
   /** A leaf of the Merkle tree with more entries is hashed incrementally. All replicas need the same value. Default: 32. */
   readonly smallLeafMax: number;
   /** R: how many replicas must answer a read, or the read of a strong put. */

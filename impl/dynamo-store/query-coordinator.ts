@@ -17,7 +17,7 @@ export function receivePage(
   const pages = withEntry(open.pages, source, page);
   if (pages.size < setting.readQuorum)
     return { state: { ...state, open: { ...open, pages } }, effects: [] };
-  const { listing, covered } = mergePages(pages, limitOf(state, operation));
+  const { listing, covered } = mergePages(pages, limitOf(state, operation), setting.pageBytes);
   const repairing = (holdersMin: number): Phase<'repair'> => {
     const repairs = [...covered]
       .filter(([, { holders }]) => holders.length < holdersMin)

@@ -6,7 +6,7 @@
  */
 import { entriesFrom, sortedMap } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
-import { operationBytesMax, sizeOf } from '../lib/validation/shape.ts';
+import { sizeOf } from '../lib/validation/shape.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Entry, foundIn, hasAll, isDeleted, join, type Known, nothing } from './entry.ts';
 import { itemKey } from './items.ts';
@@ -16,9 +16,13 @@ import type { Replica, ReplicaStep } from './replica.ts';
 type Row<T> = readonly [sort: string, entry: T];
 
 /** This is Answer of RangeQuery.tla. */
-export function answerQuery(state: Replica, query: MessageOf<'Query'>): ReplicaStep {
+export function answerQuery(
+  state: Replica,
+  query: MessageOf<'Query'>,
+  bytesMax: number,
+): ReplicaStep {
   const { source: dest, dest: source, partition, number, limit } = query;
-  const page = { ...firstRows(rowsIn(state, query), limit), floor: state.floor };
+  const page = { ...firstRows(rowsIn(state, query), limit, bytesMax), floor: state.floor };
   return { state, effects: [send({ type: 'Page', source, dest, partition, number, page })] };
 }
 
@@ -34,15 +38,16 @@ function* rowsIn(
   }
 }
 
-/** At most `limit` rows, and no more than fit into a reply. There is always at least one, so that a scan advances. */
+/** At most `limit` rows, and none after the one that reaches `bytesMax`. There is always at least one, so that a scan advances. */
 function firstRows<T>(
   all: Iterable<Row<T>>,
   limit: number,
+  bytesMax: number,
 ): { readonly rows: readonly Row<T>[]; readonly isTruncated: boolean } {
   const rows: Row<T>[] = [];
   let bytes = 0;
   for (const row of all) {
-    if (rows.length >= limit || bytes >= operationBytesMax) return { rows, isTruncated: true };
+    if (rows.length >= limit || bytes >= bytesMax) return { rows, isTruncated: true };
     rows.push(row);
     bytes += sizeOf(row);
   }
@@ -62,13 +67,17 @@ export interface Result {
 }
 
 /** This is Listing of RangeQuery.tla. */
-export function mergePages(pages: ReadonlyMap<NodeId, Page>, limit: number): Result {
+export function mergePages(
+  pages: ReadonlyMap<NodeId, Page>,
+  limit: number,
+  bytesMax: number,
+): Result {
   const [horizon] = [...pages.values()].flatMap((page) => lastOf(page) ?? []).sort();
   const items = upTo([...mergeRows(pages)], horizon);
   const live = items.flatMap(([sort, { known }]) =>
     isDeleted(known) ? [] : [[sort, known] as const],
   );
-  const page = firstRows(live, limit);
+  const page = firstRows(live, limit, bytesMax);
   const last = lastOf(page) ?? horizon;
   return {
     listing: {

@@ -25,7 +25,7 @@ export function replicaProgram(setting: Setting): ReplicaProgram {
         case 'Read':
           return answer(state, message);
         case 'Query':
-          return answerQuery(state, message);
+          return answerQuery(state, message, setting.pageBytes);
         case 'Write': {
           const made = create(state, message) ?? { state, effects: [] };
           // Its client has made a later version here, and no longer waits for this one.

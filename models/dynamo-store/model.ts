@@ -1,7 +1,6 @@
 /** The model of the Dynamo store: configurations with TLC's results, mappings, scopes and the required evidence. */
 
 import { defineModel, usualFaults, type World } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { mapsSorted } from '../lib/revisions.ts';
 import { antiEntropy } from './anti-entropy-mapping.ts';
 import { strongAndRegular } from './condition.ts';
@@ -56,40 +55,6 @@ export const model = defineModel({
   ],
   revisions: [mapsSorted],
   recorded,
-  configs: [
-    'MCDynamoQuorum.cfg',
-    'MCDynamoQuorumWriters.cfg',
-    'MCDynamoQuorumWeak.cfg',
-    'MCDynamoQuorumLiveness.cfg',
-    'MCRangeQuery.cfg',
-    'MCRangeQueryConcurrent.cfg',
-    'MCAsyncMerkleSync.cfg',
-    'MCMerkleSync.cfg',
-    'MCAntiEntropy.cfg',
-    'MCTombstones.cfg',
-    'MCTombstonesLiveness.cfg',
-    'MCMerkleSyncLarge.cfg',
-    'MCMerkleSyncLiveness.cfg',
-    {
-      file: 'MCDynamoQuorumDebugSiblings.cfg',
-      expect: { violation: 'DebugOneSibling', states: 5 },
-    },
-    {
-      file: 'MCDynamoQuorumDebugInversion.cfg',
-      expect: { violation: 'DebugNoInversion', states: 15 },
-    },
-    {
-      file: 'MCMerkleSyncBrokenHash.cfg',
-      expect: { violation: 'MerkleSoundInv', states: 5 },
-    },
-    ...brokenConfigs({
-      'MCDynamoQuorumBrokenQuorums.cfg': 'RegularReadInv',
-      'MCDynamoQuorumBrokenVolatile.cfg': 'NoResurrectionProp',
-      'MCTombstonesBrokenVolatileFloor.cfg': 'NoResurrectionProp',
-      'MCTombstonesBrokenContexts.cfg': 'ContextsConvergeProp',
-      'MCAntiEntropyBrokenStaleRoot.cfg': 'MerkleSoundInv',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: tombstones, config: 'MCTombstonesReplay.cfg' },

@@ -13,6 +13,7 @@ import { type Known, nothing, seenIn } from '../../impl/dynamo-store/entry.ts';
 import { itemKey } from '../../impl/dynamo-store/items.ts';
 import type { Listing, Message, MessageOf, Query } from '../../impl/dynamo-store/message.ts';
 import { knownAt } from '../../impl/dynamo-store/replica.ts';
+import { cached } from '../lib/cached.ts';
 import { outcomeIn } from '../lib/step-io.ts';
 import { ownersOf, settingOf } from './layout.ts';
 import { sentBy, sentIn } from './operations.ts';
@@ -76,13 +77,8 @@ export const rangeQuery = spec.mapping({
   },
 });
 
-const ownersByProtocol = new WeakMap<Protocol, Owners>();
-
-function queriedOwners({ protocol }: World): Owners {
-  const owners = ownersByProtocol.get(protocol) ?? ownersOf(settingOf(protocol), queried);
-  ownersByProtocol.set(protocol, owners);
-  return owners;
-}
+const ownersIn = cached((protocol: Protocol) => ownersOf(settingOf(protocol), queried));
+const queriedOwners = ({ protocol }: World): Owners => ownersIn(protocol);
 
 /** No code unit is as large as that of the missing upper bound. */
 const unitsOf = (sort: string | undefined): readonly number[] =>

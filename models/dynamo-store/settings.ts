@@ -47,7 +47,9 @@ export const settings = defineSettings({
     const spares = count === replicationFactor ? usual.spares : [];
     // Leaves are large from 1, 2 or 100 entries on.
     const smallLeafMax = options.pageMax - 1;
-    const setting = { ...usual, replicas, spares, smallLeafMax, ...quorums, ...options };
+    // In half of the settings, one item fills a page.
+    const pageBytes = options.virtualNodes === 1 ? 1 : 2 ** 22;
+    const setting = { ...usual, replicas, spares, smallLeafMax, pageBytes, ...quorums, ...options };
     const loads = { sparse, dense: anything({ callsMax: 8, kindMax }), table: table(sorts) };
     // The specification has one fallback node for its key.
     const workload = count > replicationFactor + 1 ? loads.table : loads[load];

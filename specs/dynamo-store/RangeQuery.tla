@@ -10,7 +10,7 @@
 (* the shortest truncated page.  Cassandra calls the problem a short read. *)
 (*                                                                         *)
 (* Not modelled: how writes reach the replicas, and read repair            *)
-(* (DynamoQuorum.tla); the limit on the bytes of a page.                   *)
+(* (DynamoQuorum.tla).                                                     *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -105,6 +105,10 @@ Begin(c, q) ==
          replaced |-> Durable(replaced)]]
     /\ UNCHANGED <<replicaVars, pages>>
 
+\* A page or a result may end early, for example at a limit on its bytes.
+Shortened(q, keys) == {q} \cup
+    {[q EXCEPT !.limit = n] : n \in {m \in 1..Cardinality(keys) : m < q.limit}}
+
 \* A page is complete for the keys before its end.
 PageOf(n, q) ==
     LET end == End({k \in entries[n] : IsIn(k, q.from, q.to)}, q.limit, q.to)
@@ -115,7 +119,8 @@ PageOf(n, q) ==
 \* A query that is sent again may get another answer.
 Answer(n, c) ==
     /\ query[c] # None
-    /\ pages' = [pages EXCEPT ![c] = @ \cup {PageOf(n, query[c])}]
+    /\ \E q \in Shortened(query[c], entries[n]) :
+        pages' = [pages EXCEPT ![c] = @ \cup {PageOf(n, q)}]
     /\ UNCHANGED <<replicaVars, query, expected>>
 
 \* The sets with one page from each replica of a read quorum.
@@ -133,7 +138,10 @@ Listing(q, ps) ==
         next == End(keys, q.limit, Horizon(q, ps))
     IN  [keys |-> {k \in keys : Less(k, next)}, next |-> next]
 
-Listings(c) == {Listing(query[c], ps) : ps \in Quorums(c)}
+Listings(c) ==
+    LET keys == KeysOf(UNION {page.values : page \in pages[c]})
+    IN  UNION {{Listing(q, ps) : q \in Shortened(query[c], keys)} :
+               ps \in Quorums(c)}
 
 Close(c) ==
     /\ query' = [query EXCEPT ![c] = None]

@@ -23,10 +23,14 @@ export interface TransferInputs {
   HandleTimeoutNowRequest: { readonly message: TimeoutNowRequest };
 }
 
-/** Undefined: this server does not lead, or the target is not another voter. */
+/** Undefined: this server does not lead, or the target is not a voter. A transfer to the leader itself aborts the open one. */
 function beginTransfer(server: Server, { target }: Transfer): ServerStep | undefined {
   if (server.role !== 'Leader') return undefined;
-  if (target === server.self || !server.configuration.voters.includes(target)) return undefined;
+  if (!server.configuration.voters.includes(target)) return undefined;
+  if (target === server.self)
+    return server.transferee === null
+      ? undefined
+      : { state: { ...server, transferee: null }, effects: [] };
   // The timer is also that of CheckQuorum, so an operator's retries must not postpone it.
   if (target === server.transferee) return { state: server, effects: [] };
   return {

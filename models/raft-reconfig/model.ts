@@ -1,6 +1,5 @@
 /** Raft with membership changes: what is checked, and how much must have happened to count as evidence. */
 import { defineModel } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -31,35 +30,6 @@ export const model = defineModel({
     { change: 'a new log is recorded as complete at once, and a new leader queues reads' },
   ],
   recorded,
-  configs: [
-    'MCRaftReconfig.cfg',
-    'MCRaftReconfigSingle.cfg',
-    'MCRaftReconfigShrink.cfg',
-    { file: 'MCRaftReconfigGrow.cfg', thoroughOnly: true },
-    'MCRaftReconfigJoint.cfg',
-    'MCRaftReconfigLarge.cfg',
-    'MCRaftReconfigLive.cfg',
-    'MCRaftReconfigRefine.cfg',
-    'MCRaftReconfigRefineShrinkLarge.cfg',
-    'MCRaftReconfigRefineJointLarge.cfg',
-    {
-      file: 'MCRaftReconfigDebugRolledBack.cfg',
-      expect: { violation: 'DebugRolledBack', states: 8 },
-    },
-    {
-      file: 'MCRaftReconfigDebugRemovedIsElected.cfg',
-      expect: { violation: 'DebugRemovedIsElected', states: 6 },
-    },
-    {
-      file: 'MCRaftReconfigDebugAllReplaced.cfg',
-      expect: { violation: 'DebugAllReplaced', states: 15 },
-    },
-    ...brokenConfigs({
-      'MCRaftReconfigBrokenNoRollback.cfg': 'LatestConfigInv',
-      'MCRaftReconfigBrokenStuckJoint.cfg': 'ReconfigCompletesProp',
-      'MCRaftReconfigBrokenWiped.cfg': 'LeaderCompletenessInv',
-    }),
-  ],
   mapping,
   checks,
   messageChecks,

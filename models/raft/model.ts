@@ -1,6 +1,5 @@
-/** The model of Raft: its configurations, its scopes, and the minimum of evidence. */
+/** The model of Raft: its scopes and the minimum of evidence. */
 import { defineModel, kv, minoritiesOf, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { messageChecks } from './message-checks.ts';
@@ -20,78 +19,6 @@ import { anything, settled, transfers, workload } from './workload.ts';
 const { servers } = replayedRaft;
 const calls = workload(anything, 5);
 
-const holding = [
-  'MCReplicatedLog.cfg',
-  'MCRaftCore.cfg',
-  'MCRaftCoreDuelingLeaders.cfg',
-  'MCRaftCoreClientLarge.cfg',
-  'MCRaftCoreLive.cfg',
-  'MCRaftCoreLiveLarge.cfg',
-  'MCRaftCoreLarge.cfg',
-  'MCRaft.cfg',
-  'MCRaftElection.cfg',
-  'MCRaftLarge.cfg',
-  'MCRaftTornLarge.cfg',
-  'MCRaftRefineService.cfg',
-  { file: 'MCRaftRefine.cfg', thoroughOnly: true },
-  { file: 'MCRaftRefineTerms.cfg', thoroughOnly: true },
-  'MCRaftRefineThreeLarge.cfg',
-  'MCRaftFigure8Large.cfg',
-  'MCRaftCommits.cfg',
-  'MCRaftHistory.cfg',
-  'MCRaftHistoryHeartbeatsLarge.cfg',
-  'MCRaftHistoryTransfer.cfg',
-  'MCRaftHistorySnapshot.cfg',
-  'MCRaftHistorySessionsLarge.cfg',
-  'MCRaftHistoryClientCrash.cfg',
-  'MCRaftHistoryLarge.cfg',
-  'MCRaftHistoryReads.cfg',
-  'MCRaftHistoryReadsLarge.cfg',
-  'MCRaftLeadership.cfg',
-  'MCRaftLeadershipPartial.cfg',
-  'MCRaftLeadershipOneWay.cfg',
-  'MCSessions.cfg',
-  'MCSnapshotTransfer.cfg',
-] as const;
-
-/** Further bugs of the specification, and states that must be reachable (`Debug`). */
-const failing = brokenConfigs({
-  'MCRaftBrokenAnyLogLarge.cfg': 'LeaderCompletenessInv',
-  'MCRaftBrokenFigure8Large.cfg': 'LeaderCompletenessInv',
-  'MCRaftBrokenForgetsLogLarge.cfg': 'LeaderCompletenessInv',
-  'MCRaftBrokenForgetsTerm.cfg': 'ElectionSafetyInv',
-  'MCRaftBrokenForgetsVoteLarge.cfg': 'ElectionSafetyInv',
-  'MCRaftBrokenSnapshotTooSoon.cfg': 'SnapshotPrefixInv',
-  'MCRaftBrokenTransferTooSoon.cfg': 'TransferCanSucceedProp',
-  'MCRaftCommitsBrokenLeader.cfg': 'LeaderCompletenessInv',
-  'MCRaftCommitsBrokenMachines.cfg': 'StateMachineSafetyInv',
-  'MCRaftCoreBrokenForgetsLog.cfg': 'CommittedDurableInv',
-  'MCRaftCoreBrokenForgetsTerm.cfg': 'VoteOncePerTermProp',
-  'MCRaftCoreBrokenHalf.cfg': 'ElectionSafetyInv',
-  'MCRaftCoreBrokenHalfAppends.cfg': 'LeaderAppendOnlyProp',
-  'MCRaftCoreBrokenHalfLogs.cfg': 'LogMatchingInv',
-  'MCRaftCoreBrokenHalfMachines.cfg': 'StateMachineSafetyInv',
-  'MCRaftCoreBrokenLongerLog.cfg': 'RefinesReplicatedLog',
-  'MCRaftCoreBrokenTruncates.cfg': 'CommittedDurableInv',
-  'MCRaftCoreDebugFigure8.cfg': 'DebugFigure8',
-  'MCRaftCoreDebugOverwritten.cfg': 'DebugOverwritten',
-  'MCRaftCoreLiveBrokenMinority.cfg': 'EventuallyLeaderProp',
-  'MCRaftCoreLiveBrokenNoPreVote.cfg': 'EventuallyLeaderProp',
-  'MCRaftCoreLiveBrokenWithoutNoOp.cfg': 'RequestsCommitProp',
-  'MCRaftDebugFigure8Large.cfg': 'DebugFigure8',
-  'MCRaftDebugReadAnswered.cfg': 'DebugReadAnswered',
-  'MCRaftHistoryBrokenForgetsNumbers.cfg': 'RefinesLinearizableStore',
-  'MCRaftHistoryBrokenOldAck.cfg': 'ReadsAreFreshProp',
-  'MCRaftHistoryBrokenTruncates.cfg': 'RefinesRaftCore',
-  'MCRaftHistoryDebugInstalled.cfg': 'DebugInstalled',
-  'MCRaftHistoryDebugTransferred.cfg': 'DebugTransferred',
-  'MCRaftLeadershipBrokenNoCheckQuorum.cfg': 'EventuallyLeaderProp',
-  'MCRaftLeadershipBrokenNoPreVote.cfg': 'EventuallyLeaderProp',
-  'MCReplicatedLogBrokenForgets.cfg': 'RefinesConsensus',
-  'MCSessionsBrokenReopens.cfg': 'AtMostOnceInv',
-  'MCSnapshotTransferBrokenMixed.cfg': 'OneSnapshotInv',
-});
-
 export const model = defineModel({
   name: 'raft',
   topic: 'Replication',
@@ -108,7 +35,6 @@ export const model = defineModel({
     },
   ],
   recorded,
-  configs: [...holding, ...failing],
   mapping,
   mappings: [
     { mapping: transferMapping, config: 'MCSnapshotTransferReplay.cfg' },

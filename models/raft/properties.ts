@@ -167,7 +167,7 @@ const timeouts = ({ heartbeatTicks }: NodeOptions) => [
       leads(step.after) &&
       (!leads(step.before) ||
         fires(step, 'quorum') ||
-        step.after?.server.transferee !== step.before?.server.transferee),
+        ![null, step.before?.server.transferee].includes(step.after?.server.transferee)),
     forbids: (step) => fires(step, 'quorum'),
     ticks: electionTicks,
   }),

@@ -8,13 +8,11 @@ import {
 } from 'lockstep/model';
 import type { SessionRequest } from '../../impl/raft/command.ts';
 import type { Message } from '../../impl/raft/message.ts';
-import type { NamedStep } from '../../impl/raft/node/named-step.ts';
-import type { Input } from '../../impl/raft/node/node.ts';
-import { entryAt, type Server } from '../../impl/raft/server.ts';
+import type { Server } from '../../impl/raft/server.ts';
 import type { Client } from '../../impl/raft/sessions/client.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { nodeOf, viewOf } from './abstraction.ts';
-import { releasedSteps } from './mapping.ts';
+import { observedSteps } from './observed-steps.ts';
 import { settingOf } from './scopes.ts';
 import { type MessageOf, sent } from './steps.ts';
 
@@ -53,14 +51,14 @@ export const sessionMapping = spec.mapping({
     deliver(context) {
       const message = context.event.message as Message;
       if (message.type === 'SessionExpired') return ['Reopen', context.node, noticeOf(message)];
-      return stepsOf(context, { type: 'message', message });
+      return stepsOf(context);
     },
-    timer: (context) => stepsOf(context, { type: 'timer', timer: context.event.timer }),
+    timer: stepsOf,
     sync(context) {
       const { before, node, event } = context;
-      const { tag, outcome = 'ok' } = event;
+      const { outcome = 'ok' } = event;
       if (outcome !== 'ok' || !viewOf(before, node).isUp) return restored(context);
-      return stepsOf(context, { type: 'synced', tag, outcome });
+      return stepsOf(context);
     },
     crash: (context) => (isClient(context) ? ['CrashClient', context.node] : restored(context)),
     restart: (context) => (isClient(context) ? [] : restored(context)),
@@ -78,24 +76,18 @@ function restored({ after, node }: MappingContext): readonly Action[] {
   return [['Restore', node, tableOf(after, viewOf(after, node).server)]];
 }
 
-function stepsOf(context: MappingContext, input: Input): readonly Action[] {
-  if (isClient(context)) return [];
-  return releasedSteps(context, input).flatMap((step) => [
-    ...applied(context.before, step),
-    ...sent(step, 'SessionExpired').map(({ source, dest }): Action => ['Expire', source, dest]),
-  ]);
-}
-
-function applied(world: World, { action, state }: NamedStep): readonly Action[] {
-  if (action?.[0] === 'HandleInstallSnapshotRequest')
-    return [['Restore', state.self, tableOf(world, state)]];
-  if (action?.[0] !== 'Apply') return [];
-  const command = entryAt(state, state.applied)?.command ?? 'NoOp';
-  return [
-    command === 'NoOp'
-      ? ['ApplyNoOp', state.self]
-      : ['ApplyCommand', state.self, commandOf(command)],
-  ];
+function stepsOf(context: MappingContext): readonly Action[] {
+  const { before, node } = context;
+  return observedSteps(context).flatMap(
+    ({ action, entry, sent: message, to }): readonly Action[] => {
+      if (action?.[0] === 'HandleInstallSnapshotRequest')
+        return [['Restore', node, tableOf(before, to)]];
+      if (entry?.command === 'NoOp') return [['ApplyNoOp', node]];
+      const expired: Action[] =
+        message?.type === 'SessionExpired' ? [['Expire', node, message.dest]] : [];
+      return entry ? [['ApplyCommand', node, commandOf(entry.command)], ...expired] : expired;
+    },
+  );
 }
 
 /** The engine converts only objects that it has not seen before. */

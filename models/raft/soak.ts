@@ -18,6 +18,11 @@ const retryTicks = 60;
 /** Two election timeouts to notice and elect, one more for a split vote, and a retry at each of two dead servers and a live one. */
 const failoverTicks = 3 * electionTicks + 3 * retryTicks;
 
+const errorRate = ({ sessionsMax }: SoakSetting) =>
+  sessionsMax < 3
+    ? { waived: 'with fewer sessions than clients, any write may find its own expired' }
+    : 0;
+
 const full = (setting: SoakSetting): Setting => ({ ...settingFor(setting), heartbeatTicks });
 
 function running({ protocol, state }: SoakView): readonly Server[] {
@@ -56,12 +61,14 @@ export const soak = defineSoak({
   survives: ['minority down', 'inbound partition', 'outbound partition', 'one link cut'],
   recoversFrom: ['all down'],
   runs: 6,
-  stress: { build: raft },
+  stress: { extended: true, build: raft },
   bounds: {
     recoveryTicks: failoverTicks,
     failoverTicks,
     // With fewer sessions than clients, a request may be refused once or twice.
     starvationTicks: 150,
+    errorRate,
+    errorRateWithFault: errorRate,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

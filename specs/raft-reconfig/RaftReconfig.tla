@@ -146,7 +146,7 @@ CommittedLog ==
   ELSE Committed(CHOOSE t \in DOMAIN ledger : \A u \in DOMAIN ledger :
                    ledger[t].commit >= ledger[u].commit)
 
-\* At most one leader can be elected in a given term.
+\* No two servers lead in the same term at once.
 ElectionSafetyInv ==
   \A s, p \in {q \in Server : role[q] = "Leader"} :
     currentTerm[s] = currentTerm[p] => s = p

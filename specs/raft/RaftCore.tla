@@ -214,7 +214,8 @@ Spec == Init /\ [][Next]_vars
 (***************************************************************************)
 Committed(t) == Prefix(ledger[t].log, ledger[t].commit)
 
-\* Election Safety: at most one leader can be elected in a given term.
+\* Election Safety: no two servers lead in the same term at once. Leaders that
+\* follow each other are the subject of the next property.
 ElectionSafetyInv ==
   \A s, p \in Server :
     /\ role[s] = "Leader" /\ role[p] = "Leader"
@@ -269,4 +270,4 @@ Replicated == INSTANCE ReplicatedLog WITH
 
 RefinesReplicatedLog == Replicated!Spec
 =============================================================================
-Checked with the MCRaftCore*.cfg.  Sizes and times: README.md.
+Checked with the MCRaftCore*.cfg.

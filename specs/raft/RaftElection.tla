@@ -91,16 +91,25 @@ HandleTimeoutNowRequest(s, m) ==
 
 IsTransfer(m) == "transfer" \in DOMAIN m
 
+\* The paper grants every vote that is safe. A server that knows the leader of
+\* the term may also refuse a new one, as in etcd.
+MayRefuse(s, m) ==
+  m.term = currentTerm[s] /\ leader[s] # Nil /\ votedFor[s] = Nil
+
+Verdicts(s, m) ==
+  LET isSafe == /\ m.term >= currentTerm[s]
+                /\ VoteIn(s, m.term) \in {Nil, m.source}
+                /\ IsUpToDate(s, m.lastLogIndex, m.lastLogTerm)
+  IN  IF MayRefuse(s, m) THEN {isSafe, FALSE} ELSE {isSafe}
+
 \* A server with a live leader ignores requests for votes in a later
 \* term (thesis, section 4.2.3), unless that leader transfers leadership.
 HandleRequestVoteRequest(s, m) ==
   /\ m.source # s
   /\ IsUp(s)
   /\ m.term > currentTerm[s] => leader[s] = Nil \/ IsTransfer(m)
-  /\ LET granted == /\ m.term >= currentTerm[s]
-                    /\ VoteIn(s, m.term) \in {Nil, m.source}
-                    /\ IsUpToDate(s, m.lastLogIndex, m.lastLogTerm)
-     IN  /\ CASE m.term > currentTerm[s] ->
+  /\ \E granted \in Verdicts(s, m) :
+         /\ CASE m.term > currentTerm[s] ->
                    Follow(s, m.term, IF granted THEN m.source ELSE Nil, Nil)
               [] m.term = currentTerm[s] /\ granted ->
                    /\ votedFor' = [votedFor EXCEPT ![s] = m.source]

@@ -13,11 +13,19 @@ FirstCommon(s, p) == Larger(snapshot[s].index, snapshot[p].index) + 1
 Agree(s, p, i) ==
   \A j \in FirstCommon(s, p) .. i : EntryAt(s, j) = EntryAt(p, j)
 
-\* Election Safety: at most one leader can be elected in a given term.
+\* Election Safety: no two servers lead in the same term at once ...
 ElectionSafetyInv ==
   \A s, p \in Server :
     role[s] = "Leader" /\ role[p] = "Leader"
       /\ currentTerm[s] = currentTerm[p] => s = p
+
+\* ... or one after the other: the messages remember who had a quorum's votes.
+ElectedOnceInv ==
+  LET granted == {m \in OfType("RequestVoteResponse") : m.voteGranted}
+      Like(m) == {n \in granted : n.dest = m.dest /\ n.term = m.term}
+      HasWon(m) == IsQuorum({m.dest} \cup {n.source : n \in Like(m)})
+  IN  \A m, n \in granted :
+        m.term = n.term /\ m.dest # n.dest => ~(HasWon(m) /\ HasWon(n))
 
 \* Leader Append-Only: a leader never overwrites or deletes entries in its
 \* log; it only appends new entries.
@@ -94,4 +102,4 @@ AnsweredOnceInv ==
     m.request = n.request /\ ~IsQuery(m.request.operation)
       => m.answer = n.answer
 =============================================================================
-Checked with the MCRaft*.cfg.  Sizes and times: README.md.
+Checked with the MCRaft*.cfg.

@@ -64,4 +64,4 @@ RequestsCommitProp ==
   \A i \in 1 .. MaxLog + MaxTerm :
     Len(ledger[MaxTerm].log) >= i ~> ledger[MaxTerm].commit >= i
 =============================================================================
-Checked with the MCRaftCoreLive*.cfg.  Sizes and times: README.md.
+Checked with the MCRaftCoreLive*.cfg.

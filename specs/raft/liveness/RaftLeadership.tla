@@ -167,4 +167,4 @@ ElectionSafetyInv ==
 EventuallyLeaderProp ==
   <>[](\E s \in Server : role[s] = "Leader" /\ IsQuorum(RecentActive(s)))
 =============================================================================
-Checked with the MCRaftLeadership*.cfg.  Sizes and times: README.md.
+Checked with the MCRaftLeadership*.cfg.

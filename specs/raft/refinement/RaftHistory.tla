@@ -130,4 +130,4 @@ ExecutedOnceInv ==
     applied[s] <= Len(CommittedLog) =>
       machine[s] = AppliedAll(FirstMachine, SubSeq(CommittedLog, 1, applied[s]))
 =============================================================================
-Checked with the MCRaft*.cfg.  Sizes and times: README.md.
+Checked with the MCRaft*.cfg.

@@ -45,6 +45,12 @@ test('options out of range are refused', () => {
   );
 });
 
+test('a transfer to the leader itself aborts the open one', () => {
+  const aborted = [transfer('s1', 's3'), loseAll, transfer('s1', 's1')];
+  const { history } = run({}, all, ...aborted, put('a', 'v'), work('s1', 's2', 'a')).world;
+  expect(history.at(-1)?.outcome?.type).toBe('ok');
+});
+
 test('a repeated transfer does not postpone its deadline', () => {
   const { steps } = run({}, all, transfer('s1', 's3'), transfer('s1', 's3'));
   const sets = steps.map(({ effects }) => effects.some(({ kind }) => kind === 'setTimer'));

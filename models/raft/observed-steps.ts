@@ -1,0 +1,145 @@
+/**
+ * Infers the actions of Raft.tla from what a server has received, what it has sent, and how its variables have changed. The
+ * specification sees a step only when it is durable, so many events have no action, and the end of a sync has several.
+ */
+import type { Effect, MappingContext } from 'lockstep/model';
+import type { Message } from '../../impl/raft/message.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
+import { entryAt, lastIndex, type Read, type Server } from '../../impl/raft/server.ts';
+import { uninterrupted } from '../lib/whole-step.ts';
+import { nodeOf } from './abstraction.ts';
+
+interface Change {
+  readonly from: Server;
+  readonly to: Server;
+  readonly message: Message | undefined;
+  readonly sent: readonly Message[];
+}
+
+export interface Observed {
+  /** Without its first argument, the server. Absent for a message that Raft.tla does not have. */
+  readonly action?: readonly [name: string, ...args: (Message | Read | string | number)[]];
+  readonly sent?: Message | undefined;
+  /** The entry of `Apply`. */
+  readonly entry?: ReturnType<typeof entryAt>;
+}
+
+const sendsIn = (effects: readonly Effect[]): readonly Message[] =>
+  effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []));
+
+/** The waiting steps up to the last one whose message left before a crash. A broadcast counts from its first copy. */
+export function announced({ waiting }: Node, effects: readonly Effect[]): Node['waiting'] {
+  let left = sendsIn(effects).length;
+  return waiting.filter((step) => {
+    const isReached = left > 0;
+    left -= step.effects.length;
+    return isReached;
+  });
+}
+
+/** The steps that become durable in an event, each with the server after it or after a later step of the same input. */
+export function observedSteps(context: MappingContext): readonly (Observed & Pick<Change, 'to'>)[] {
+  const { before, node, event, effects } = context;
+  const [was, is] = [before, uninterrupted(context)].map(
+    (world) => nodeOf(world, node).state as Node | undefined,
+  );
+  if (was?.mode !== 'running' || is === undefined) return [];
+  const isCut = 'crashAfter' in event && event.crashAfter !== undefined;
+  const released = isCut
+    ? announced(was, effects)
+    : was.waiting.filter((step) => !is.waiting.includes(step));
+  const stepsTo = (to: Server, at: number, message: unknown, sent: readonly Message[]) => {
+    const from = released[at - 1]?.state ?? was.stable;
+    if (from === to && sent.length === 0) return [];
+    return explain({ from, to, message: message as Message, sent }).map((step) => ({
+      ...step,
+      to,
+    }));
+  };
+  // A waiting step keeps the message that it has handled.
+  const earlier = released.flatMap((step, at) =>
+    stepsTo(step.state, at, step.action?.[2], sendsIn(step.effects)),
+  );
+  const rest = sendsIn(effects).slice(released.flatMap((step) => step.effects).length);
+  const given = event.type === 'input' ? Object(event.input) : event;
+  const last = stepsTo(is.stable, released.length, given.message ?? was.checkpoint?.why, rest);
+  return [
+    ...earlier,
+    ...(isCut ? last.slice(0, last.findLastIndex(({ sent }) => sent) + 1) : last),
+  ];
+}
+
+const when = (holds: unknown, step: Observed): readonly Observed[] => (holds ? [step] : []);
+
+/** The handler of the message, the actions that it has enabled, and then one for each further message. */
+function explain(change: Change): readonly Observed[] {
+  const { from, to, message } = change;
+  const unexplained = [...change.sent];
+  const take = (fits: (sent: Message) => boolean): Message | undefined =>
+    unexplained.some(fits) ? unexplained.splice(unexplained.findIndex(fits), 1)[0] : undefined;
+  const [led, leads] = [from.role === 'Leader', to.role === 'Leader'];
+  const campaigns = to.currentTerm > from.currentTerm && to.votedFor === to.self;
+  const preVote = take(({ type }) => type === 'PreVoteRequest');
+  const first = Math.max(from.applied, to.snapshot.index) + 1;
+  const isCompacted = to.snapshot.index > from.snapshot.index && to.snapshot.index <= from.applied;
+  const reads = message?.type === 'ClientRequest' ? [message] : from.earlyReads;
+  return [
+    ...handled(change, take),
+    ...when(preVote || (to.role === 'PreCandidate' && from.role !== to.role), {
+      action: ['Timeout'],
+      sent: preVote,
+    }),
+    ...when(led && !leads && to.currentTerm === from.currentTerm, { action: ['StepDown'] }),
+    ...when(isCompacted, { action: ['TakeSnapshot', to.snapshot.index] }),
+    ...when(campaigns && message?.type !== 'TimeoutNowRequest', { action: ['StartElection'] }),
+    ...when(leads && !led, { action: ['BecomeLeader'] }),
+    ...when(leads && to.commitIndex > from.commitIndex, { action: ['AdvanceCommit'] }),
+    ...Array.from({ length: to.applied + 1 - first }, (_, offset): Observed => {
+      const entry = entryAt(to, first + offset);
+      return {
+        action: ['Apply'],
+        entry,
+        sent: take((one) => answers(one, Object(entry?.command))),
+      };
+    }),
+    ...reads.flatMap((read) => when(to.round > from.round, { action: ['ReadRequest', read] })),
+    ...unexplained.map((sent) => ({ ...senderOf(sent, change), sent })),
+  ];
+}
+
+function answers(sent: Message, { client, number }: Read['request']): boolean {
+  if (sent.type === 'SessionExpired') return sent.dest === client && sent.number === number;
+  return sent.type === 'ClientResponse' && sent.dest === client && sent.request.number === number;
+}
+
+function handled(
+  { from, to, message }: Change,
+  take: (fits: (sent: Message) => boolean) => Message | undefined,
+): readonly Observed[] {
+  if (message?.type === undefined || message.type.startsWith('SnapshotChunk')) return [];
+  if (message.type === 'ClientRequest')
+    return when(lastIndex(to) > lastIndex(from), { action: ['ClientRequest', message] });
+  const sent = take(({ type }) => type === message.type.replace('Request', 'Response'));
+  // The last chunk of a snapshot counts only when the server has all the others on its disk.
+  return when(sent || message.type !== 'InstallSnapshotRequest', {
+    action: [`Handle${message.type}`, message],
+    sent,
+  });
+}
+
+function senderOf(sent: Message, { from, to, message }: Change): Observed {
+  const { type, dest } = sent;
+  if (type === 'TimeoutNowRequest') return { action: ['TransferLeadership', dest] };
+  if (type === 'InstallSnapshotRequest') return { action: ['InstallSnapshot', dest] };
+  if (type === 'AppendEntriesRequest')
+    return { action: ['AppendEntries', dest, sent.prevLogIndex + sent.entries.length] };
+  if (type !== 'ClientResponse') return {};
+  const { request } = sent;
+  if (request.operation.type !== 'get') return message ? { action: ['RepeatAnswer', message] } : {};
+  const fresh = { request, index: to.commitIndex, round: to.round, acks: [to.self] };
+  const read = from.reads.find((open) => answers(sent, open.request)) ?? fresh;
+  const confirms = message?.type === 'AppendEntriesResponse' && message.round >= read.round;
+  return {
+    action: ['AnswerRead', confirms ? { ...read, acks: [...read.acks, message.source] } : read],
+  };
+}

@@ -30,6 +30,10 @@ export function saga({
 }: Parties): Protocol<SagaProgram> {
   const setting = { ...given, compensation, ticks: { ...defaultTicks, ...given.ticks } };
   checkPositive({ sagasMax: setting.sagasMax, ...setting.ticks });
+  const stocks = [...setting.companies.values()].flatMap((stock) => [...stock]);
+  for (const [item, count] of stocks) {
+    if (!(count >= 0)) throw new RangeError(`companies: the stock of ${item} must be at least 0`);
+  }
   const programs = new Map<string, SagaProgram>([
     [setting.agency, agencyProgram(setting)],
     ...[...setting.companies].map(([name, stock]) => [name, companyProgram(stock)] as const),

@@ -7,6 +7,7 @@ import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { clientProgram } from '../lib/transactions/client.ts';
 import { withIncarnations } from '../lib/transactions/incarnations.ts';
 import { storeName } from '../lib/transactions/message.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { snapshotIsolationShapes } from './shapes.ts';
@@ -36,10 +37,12 @@ export function snapshotIsolation(options: SnapshotIsolationOptions): Protocol<A
   const { clients, attemptsMax } = options;
   if (clients.some((client) => /\d$/.test(client) || client === storeName))
     throw new RangeError(`${clients.join(', ')}: one of them cannot be the name of a session`);
+  checkPositive({ attemptsMax });
   const numbersAtOnce = blockOf(options.numbersAtOnce);
+  const idleTicks = idleTicksOf(options.idleTicks);
   const client = clientProgram({ attemptsMax, numbersAtOnce });
   const store = withIncarnations(
-    storeProgram(clients, idleTicksOf(options.idleTicks)),
+    storeProgram(clients, idleTicks),
     options.checksIncarnation ?? true,
   );
   const protocol: Protocol<AnyProgram> = {
@@ -51,7 +54,7 @@ export function snapshotIsolation(options: SnapshotIsolationOptions): Protocol<A
   const checked = inPieces(validated(protocol, snapshotIsolationShapes(clients)));
   return withOptions(
     checked,
-    { ...options, numbersAtOnce },
+    { ...options, numbersAtOnce, idleTicks },
     {
       fixed: ['numbersAtOnce'],
       changeable: ['clients', 'attemptsMax', 'idleTicks', 'checksIncarnation'],

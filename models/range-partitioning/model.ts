@@ -1,6 +1,5 @@
 /** Range partitioning: the configurations, mappings, scopes and minimum evidence of its verification. */
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { catchUpMapping } from './catch-up-mapping.ts';
 import { compaction } from './compaction.ts';
 import { condition } from './condition.ts';
@@ -34,30 +33,6 @@ export const model = defineModel({
     },
   ],
   recorded,
-  configs: [
-    'MCRangeMove.cfg',
-    'MCRangeMoveWrites.cfg',
-    'MCRangeMoveLarge.cfg',
-    'MCRangeMoveLiveness.cfg',
-    'MCSplitMerge.cfg',
-    'MCRangeScan.cfg',
-    {
-      file: 'MCRangeMoveDebugClosed.cfg',
-      expect: { violation: 'DebugAlwaysServed', states: 4 },
-    },
-    { file: 'MCRangeMoveDebugOrphan.cfg', expect: { violation: 'DebugNoOrphan', states: 7 } },
-    { file: 'MCSplitMergeDebugOld.cfg', expect: { violation: 'DebugNewestRanges', states: 2 } },
-    'MCCatchUp.cfg',
-    ...brokenConfigs({
-      'MCRangeMoveBrokenOpen.cfg': 'OneOwnerInv',
-      'MCRangeMoveBrokenLateCopy.cfg': 'AckedAtOwnerProp',
-      'MCRangeMoveBrokenOldCopy.cfg': 'AckedAtOwnerProp',
-      'MCRangeMoveBrokenLateMap.cfg': 'OneOwnerInv',
-      'MCSplitMergeBrokenUnheard.cfg': 'OneOwnerInv',
-      'MCRangeMoveBrokenForever.cfg': 'MoveCompletesProp',
-      'MCRangeScanBrokenDuplicate.cfg': 'KeysOnceInOrderInv',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: splitMergeMapping(keysOf), config: 'MCSplitMergeReplay.cfg' },

@@ -110,7 +110,7 @@ export const soak = defineSoak({
       needsNetwork: true,
     }),
   ],
-  stress: { build: rangePartitioning },
+  stress: { extended: true, build: rangePartitioning },
   bounds: {
     starvationTicks: waitTicks,
     recoveryTicks: (setting) => tellTicks + copyTicks + lookAfter + waitTicks(setting),

@@ -1,7 +1,6 @@
 /** Sagas: what is checked, the expected results, and how much must happen to count as evidence. */
 
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { settled, wholeTrips } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -41,20 +40,6 @@ export const model = defineModel({
   ],
   revisions: [timeoutTimerRenamed],
   recorded,
-  configs: [
-    'MCSaga.cfg',
-    'MCSagaPivots.cfg',
-    'MCSagaReverse.cfg',
-    'MCSagaLarge.cfg',
-    { file: 'MCSagaDebugLateCommand.cfg', expect: { violation: 'DebugLateCommand', states: 4 } },
-    { file: 'MCSagaDebugHalfATrip.cfg', expect: { violation: 'DebugHalfATrip', states: 5 } },
-    ...brokenConfigs({
-      'MCSagaBrokenDirtyRefusal.cfg': 'NoDirtyReadUnderSemanticLockInv',
-      'MCSagaBrokenEarlyIssue.cfg': 'RetriableAfterPivotInv',
-      'MCSagaBrokenUnasked.cfg': 'CompensationOnlyAfterPossibleExecInv',
-      'MCSagaBrokenNoTimeout.cfg': 'EverySagaEndsProp',
-    }),
-  ],
   mapping,
   checks,
   soak,

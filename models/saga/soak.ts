@@ -70,7 +70,7 @@ export const soak = defineSoak<Drawn>({
   survives: [{ name: 'a client is down', kind: 'node down', among: clients }],
   recoversFrom: ['node down', 'one link cut', 'network outage'],
   runs: 5,
-  stress: { build: (options) => saga({ ...options, clients }) },
+  stress: { extended: true, build: (options) => saga({ ...options, clients }) },
   bounds: {
     starvationTicks: waitTicks,
     // The operation that the fault interrupted is retried, and ends first.

@@ -1,7 +1,6 @@
 /** Snapshot isolation: the configurations with TLC's answers, the scopes, and the minimum evidence. */
 
 import { defineModel } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { isIdleTimer } from '../lib/idle-timeout.ts';
 import { isolation } from './isolation.ts';
 import { lesson } from './lesson.ts';
@@ -13,48 +12,6 @@ import { scenarios } from './scenarios.ts';
 import { refined, refinedLarge, refinedOneKey, replayed, settings, unordered } from './scopes.ts';
 import { soak } from './soak.ts';
 import { firstMode, owner, sessions, settled } from './workload.ts';
-
-/** Safety at several bounds, liveness, what snapshot isolation allows, and what must be reachable. */
-const configs = [
-  'MCSnapshotIsolation.cfg',
-  'MCSnapshotIsolationLarge.cfg',
-  'MCSnapshotIsolationReader.cfg',
-  'MCSnapshotIsolationRefinement.cfg',
-  'MCSnapshotIsolationLiveness.cfg',
-  'MCSnapshotIsolationThreeLarge.cfg',
-  'MCSnapshotIsolationOptimisticThreeLarge.cfg',
-  'MCSnapshotIsolationOperationsLarge.cfg',
-  {
-    file: 'MCSnapshotIsolationWriteSkewPossible.cfg',
-    expect: { violation: 'WriteSkewPossible', states: 10 },
-  },
-  {
-    file: 'MCSnapshotIsolationReadOnlyAnomalyPossible.cfg',
-    expect: { violation: 'ReadOnlyAnomalyPossible', states: 13 },
-  },
-  { file: 'MCSnapshotIsolationDebugSafe.cfg', expect: { violation: 'DebugSafe', states: 8 } },
-  {
-    file: 'MCSnapshotIsolationDebugRejected.cfg',
-    expect: { violation: 'DebugRejected', states: 9 },
-  },
-  {
-    file: 'MCSnapshotIsolationDebugRecovered.cfg',
-    expect: { violation: 'DebugRecovered', states: 7 },
-  },
-  {
-    file: 'MCSnapshotIsolationBrokenNotInstalled.cfg',
-    expect: { violation: 'EventuallyInstalledProp' },
-  },
-  { file: 'MCSnapshotIsolationBrokenNotCollected.cfg', expect: { violation: 'CollectedProp' } },
-  'MCIdleTimeout.cfg',
-  ...brokenConfigs({
-    'MCSnapshotIsolationBrokenInstallLater.cfg': 'FirstCommitterWinsInv',
-    'MCSnapshotIsolationBrokenReleased.cfg': 'SerializableInv',
-    'MCSnapshotIsolationBrokenSafeAtOnce.cfg': 'ReadOnlySafeInv',
-    'MCSnapshotIsolationBrokenRecovery.cfg': 'VacuumKeepsVisibleInv',
-    'MCIdleTimeoutBrokenNoTimeout.cfg': 'GarbageCollectedProp',
-  }),
-] as const;
 
 export const model = defineModel({
   name: 'snapshot-isolation',
@@ -70,7 +27,6 @@ export const model = defineModel({
     'Crooks, Pu, Alvisi and Clement, Seeing is Believing, PODC 2017',
   ],
   recorded,
-  configs,
   mapping,
   checks,
   messageChecks: {

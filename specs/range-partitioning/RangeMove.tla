@@ -207,7 +207,8 @@ FairSpec == Spec /\ Fairness
 \* A move that begins ends ...
 MoveCompletesProp == map[Last].to # Nobody ~> map[Last].to = Nobody
 
-\* ... and clients find, again and again, a server that answers them.
+\* ... and again and again a server serves an epoch that is asked for.  That
+\* clients learn the newest epoch is assumed: see Ask in Fairness.
 RouterEventuallyFreshProp ==
     []<>(\E s \in Server : Serves(s) /\ EpochAt(s) \in asked)
 

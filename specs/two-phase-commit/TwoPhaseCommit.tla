@@ -326,4 +326,4 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 ============================================================================
-Properties: TwoPhaseCommitProperties.tla.  Sizes and times: README.md.
+Properties: TwoPhaseCommitProperties.tla.

@@ -34,7 +34,7 @@ export function messageReaders<Message extends Typed>(): MessageReaders<Message>
 }
 
 /** The outcome with which the step completes a client's operation. */
-export function outcomeIn({ effects }: StepIo): Outcome<unknown> | undefined {
+export function outcomeIn({ effects }: Pick<StepIo, 'effects'>): Outcome<unknown> | undefined {
   return effects.find((effect) => effect.kind === 'complete')?.outcome;
 }
 

@@ -1,4 +1,5 @@
 /** What every stage for scenarios has: a world, the steps that were made in it, and the trace of them. */
+import type { Move } from '../harness/conformance/model/scenario.ts';
 import { type Applied, applyDetailed } from '../harness/simulation/apply.ts';
 import { formatRun } from '../harness/simulation/describe.ts';
 import type { Event } from '../harness/simulation/event.ts';
@@ -25,6 +26,12 @@ export class PlainStage {
     this.steps.push(step);
     this.world = step.after;
     return step;
+  }
+
+  play(...moves: readonly (Move | Event)[]): this {
+    for (const move of moves)
+      for (const event of typeof move === 'function' ? move(this.world) : [move]) this.take(event);
+    return this;
   }
 
   /** As far as replay goes, too: a lease is renewed for ever. */

@@ -1,4 +1,4 @@
-/** Checks of a protocol's numeric options. */
+/** Checks of a protocol's options. */
 
 /** Throws RangeError, naming the option, unless each is a positive integer or `Infinity`. */
 export function checkPositive(options: Readonly<Record<string, number>>): void {
@@ -12,4 +12,10 @@ export function checkPositive(options: Readonly<Record<string, number>>): void {
 export function checkNonNegative(options: Readonly<Record<string, number>>): void {
   for (const [name, value] of Object.entries(options))
     if (!(value >= 0)) throw new RangeError(`${name} must be at least 0`);
+}
+
+/** Throws RangeError, naming the option, unless it has one of these values. */
+export function checkChoice<T extends string>(name: string, value: T, choices: readonly T[]): void {
+  if (!choices.includes(value))
+    throw new RangeError(`${name} must be one of: ${choices.join(', ')}`);
 }

@@ -20,8 +20,7 @@ export class Stage extends PlainStage {
   }
 
   say(node: string, value: string): this {
-    this.take(say(node, value));
-    return this;
+    return this.play(say(node, value));
   }
 
   /** `hello to carol`: the oldest copy of this message that goes there; one after the other. */

@@ -1,5 +1,4 @@
 /** A stage for scenarios of replicas: a world to make moves in (models/crdts/moves.ts), and the trace of a run. */
-import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Protocol } from '../../../impl/protocol.ts';
 import { mapping } from '../../../models/crdts/mapping.ts';
@@ -9,10 +8,5 @@ import { PlainStage } from '../../stage.ts';
 export class Stage extends PlainStage {
   constructor(protocol: Protocol = replayed) {
     super(createWorld(protocol, { network: 'copies', strict: true }), mapping);
-  }
-
-  play(...moves: readonly Move[]): this {
-    for (const move of moves) for (const event of move(this.world)) this.take(event);
-    return this;
   }
 }

@@ -1,7 +1,4 @@
 /** A stage for three nodes and Mallory: moves as in scenarios. */
-import { played } from '../../../harness/conformance/model/moves.ts';
-import type { Move } from '../../../harness/conformance/model/scenario.ts';
-import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { DiskRecord } from '../../../impl/link-abstractions/message.ts';
 import { deliveredTo, mapping } from '../../../models/link-abstractions/mapping.ts';
@@ -11,14 +8,6 @@ import { PlainStage } from '../../stage.ts';
 export class Stage extends PlainStage {
   constructor() {
     super(createWorld(replayed.protocol, { strict: true }), mapping);
-  }
-
-  play(...moves: readonly (Move | Event)[]): this {
-    const run = played(this.world, moves);
-    if (typeof run === 'string') throw new Error(run);
-    this.steps.push(...run.steps);
-    this.world = run.world;
-    return this;
   }
 
   given(node: string): readonly string[] {

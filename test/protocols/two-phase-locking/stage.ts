@@ -1,5 +1,4 @@
 /** A stage for the store with locks: a world to make moves in (models/lib/transactions/moves.ts). */
-import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Isolation, Store } from '../../../impl/two-phase-locking/store.ts';
 import { mapping } from '../../../models/two-phase-locking/mapping.ts';
@@ -10,11 +9,6 @@ import { PlainStage } from '../../stage.ts';
 export class Stage extends PlainStage {
   constructor(isolation: Isolation = 'serializable') {
     super(createWorld(replayedWith(isolation), { ...model.replay.options, strict: true }), mapping);
-  }
-
-  play(...moves: readonly Move[]): this {
-    for (const move of moves) for (const event of move(this.world)) this.take(event);
-    return this;
   }
 
   store(): Store {

@@ -2,7 +2,6 @@
  * A stage for scenarios of the write-ahead log: a world to make moves in (models/write-ahead-log/moves.ts), and the trace of
  * a run.
  */
-import type { Move } from '../../../harness/conformance/model/scenario.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { Store } from '../../../impl/write-ahead-log/store.ts';
 import { mapping } from '../../../models/write-ahead-log/mapping.ts';
@@ -12,11 +11,6 @@ import { PlainStage } from '../../stage.ts';
 export class Stage extends PlainStage {
   constructor() {
     super(createWorld(replayed, { strict: true, network: 'copies', sectorBytes }), mapping);
-  }
-
-  play(...moves: readonly Move[]): this {
-    for (const move of moves) for (const event of move(this.world)) this.take(event);
-    return this;
   }
 
   store(): Store {

@@ -2,6 +2,7 @@
 
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkChoice, checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Protocol } from '../protocol.ts';
 import { type MemberProgram, memberProgram } from './member-program.ts';
@@ -26,9 +27,12 @@ export function broadcastGroup(
   const { nodes, window } = group;
   const setting: Setting = { ...defaults, fanout: nodes.length, reorderMax: window, ...group };
   const { fanout, inboxMax, gossipTicks, reorderMax } = setting;
-  if (!(Math.min(fanout, inboxMax, gossipTicks) >= 1))
-    throw new RangeError('fanout, inboxMax and gossipTicks must be at least 1');
-  if (!(reorderMax >= 0)) throw new RangeError('reorderMax must be at least 0');
+  checkPositive({ window, fanout, inboxMax, gossipTicks });
+  checkNonNegative({ reorderMax });
+  checkChoice('kind', setting.kind, ['best effort', 'reliable', 'uniform']);
+  checkChoice('order', setting.order, ['fifo', 'causal']);
+  if (Number.isNaN(setting.seed)) throw new RangeError('seed must be a number');
+  if (new Set(nodes).size < nodes.length) throw new RangeError('two nodes have one name');
   const program = memberProgram(setting);
   const checked = inPieces(
     validated(

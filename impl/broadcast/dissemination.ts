@@ -91,9 +91,15 @@ export function relay(before: Member, post: AppMessage): MemberStep {
   return { state, effects: peers.map((peer) => copy(state, peer, post)) };
 }
 
-/** Copies of the kept messages that the peer lacks, at most a window of them, the oldest of each origin first. */
+/** A Lamport time: the number of messages that its origin had delivered. */
+function timeOf({ past }: AppMessage): number {
+  return past.reduce((sum, count) => sum + count, 0);
+}
+
+/** At most a window of the messages that the peer lacks. The oldest go first, or a busy origin would crowd out the others. */
 export function repair(state: Member, dest: NodeId): readonly BroadcastEffect[] {
   const owed = state.kept.flat().filter((post) => isOwed(state, dest, post));
+  owed.sort((one, other) => timeOf(one) - timeOf(other));
   return owed.slice(0, state.setting.window).map((post) => copy(state, dest, post));
 }
 

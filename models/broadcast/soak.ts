@@ -120,7 +120,7 @@ export const soak = defineSoak({
   // Anti-entropy brings the last messages, and then the digests that make them stable.
   settleTicks: ({ size, fanout = size }) =>
     Math.max(100, 2 * roundsPerPeer(size, fanout) * repairTicks),
-  stress: { build: broadcastGroup, adaptsToDelay: true },
+  stress: { extended: true, build: broadcastGroup, adaptsToDelay: true },
   bounds: {
     recoveryTicks: (setting) => catchUpTicks(setting) + thinkTicks + roundTripTicks,
     failoverTicks: repairTicks + thinkTicks + 2 * roundTripTicks,

@@ -4,7 +4,7 @@ import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
-import type { Options } from './options.ts';
+import { type Options, optionsOf } from './options.ts';
 import { type ReplicaProgram, replicaProgram } from './replica-program.ts';
 import { crdtsShapes } from './shapes.ts';
 import type { Schema } from './store.ts';
@@ -29,7 +29,7 @@ export function crdts(
   const restorable = { ...checked, toleratesOldBackups: true };
   return withOptions(
     restorable,
-    { ...options, schema, replicas },
+    { ...optionsOf(options), schema, replicas },
     {
       fixed: ['schema', 'replicas'],
       changeable: ['periodTicks', 'bufferMax', 'unansweredMax', 'usesWallClock'],

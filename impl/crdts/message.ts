@@ -22,7 +22,7 @@ interface DeltaMessageContent {
 }
 
 export type DataMessage =
-  | (Envelope & { readonly type: 'State' } & StoreMessage)
+  | (Envelope & { readonly type: 'State'; readonly deltas?: readonly Delta[] } & StoreMessage)
   | (Envelope & { readonly type: 'Delta' } & DeltaMessageContent);
 
 /** A silent peer is pinged, and answers with a pong. */

@@ -83,14 +83,12 @@ export function replicaProgram(
     call(replica, operation, now) {
       const saw = replica.store.context;
       const { object } = operation;
-      if (!Object.hasOwn(schema, object)) {
-        const reason = `there is no object ${object}`;
-        return { state: replica, effects: [complete({ type: 'fail', reason })] };
-      }
+      if (!Object.hasOwn(schema, object)) return refuse(replica, `there is no object ${object}`);
       if (operation.type === 'read')
         return { state: replica, effects: [succeed({ saw, ...read(replica, object) })] };
+      if (replica.incarnation === undefined) return undefined;
       const step = update(replica, stamped(operation, now));
-      if (step === undefined) return undefined;
+      if (step === undefined) return refuse(replica, 'the list has no such element');
       const [dot] = [...step.state.buffer.keys()].slice(-1) as [Dot];
       return { state: step.state, effects: [...step.effects, succeed({ saw, dot })] };
     },
@@ -108,6 +106,10 @@ function read({ schema, store }: Replica, object: ObjectName) {
   const value = readObject(schema, store, object);
   if (schema[object] !== 'Rga') return { value };
   return { value, dots: visibleDots(store.objects.get(object) as Rga) };
+}
+
+function refuse(state: Replica, reason: string): ReplicaStep {
+  return { state, effects: [complete({ type: 'fail', reason })] };
 }
 
 function succeed(output: Output): ReplicaEffect {

@@ -6,7 +6,7 @@ import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send as sendMessage } from '../lib/effects.ts';
 import type { NodeId } from '../protocol.ts';
 import type { Message } from './message.ts';
-import { deltaSend, merge, type Replica, type ReplicaStep, send } from './replica.ts';
+import { deltaSend, isSilent, merge, type Replica, type ReplicaStep, send } from './replica.ts';
 import { entryCount } from './store.ts';
 
 /** A whole state waits one more period for so many entries, so that sending it costs the same per tick at every size. */
@@ -20,13 +20,14 @@ export function statePeriodTicks({ store, options }: Replica): number {
 export function synchronize(replica: Replica, peer: NodeId): ReplicaStep {
   const { self: source, options, unanswered } = replica;
   const count = unanswered.get(peer) ?? 0;
-  if (count >= options.unansweredMax)
+  if (isSilent(replica, peer))
     return { state: replica, effects: [sendMessage({ type: 'Ping', source, dest: peer })] };
   // Without a limit nothing is counted, so that the state stays finite.
   const state = Number.isFinite(options.unansweredMax)
     ? { ...replica, unanswered: withEntry(unanswered, peer, count + 1) }
     : replica;
-  return deltaSend(state, peer) ?? send(state, peer);
+  const { effects } = deltaSend(replica, peer) ?? send(replica, peer);
+  return { state, effects };
 }
 
 /** A ping does not count as a reply: its sender receives nothing from this replica. */

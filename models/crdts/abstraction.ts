@@ -122,13 +122,11 @@ export const bufferOf = remembering((buffer: Durable['buffer'], schema: Schema) 
 
 export const messageOf = remembering((message: DataMessage, schema: Schema) => {
   const { type, source } = message;
-  if (type === 'State') {
-    const store = storeFrom(schema, message);
-    return { type, source, state: objectsOf(store, schema), seen: seenOf(store.context, schema) };
-  }
-  const deltas = message.deltas.map((delta) => deltaFrom(schema, delta));
-  const since = seenOf(message.since, schema);
-  return { type, source, since, deltas: deltasOf(deltas, schema) };
+  const deltas = message.deltas?.map((delta) => deltaFrom(schema, delta));
+  const common = { type, source, ...(deltas && { deltas: deltasOf(deltas, schema) }) };
+  if (type === 'Delta') return { ...common, since: seenOf(message.since, schema) };
+  const store = storeFrom(schema, message);
+  return { ...common, state: objectsOf(store, schema), seen: seenOf(store.context, schema) };
 });
 
 export const nothingSeen: CausalContext = {};

@@ -1,5 +1,5 @@
 /** The model of the CRDTs: configurations with TLC's results, the mapping, scopes and the required evidence. */
-import { defineModel, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
+import { defineModel, usualFaults } from 'lockstep/model';
 import { brokenConfigs } from '../lib/broken-configs.ts';
 import { strongEventualConsistency } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -45,6 +45,12 @@ const configs = [
   ...brokenConfigs({ 'MCDeltaBufferBrokenGap.cfg': 'GaplessInv' }),
 ] as const;
 
+const small = { options: { network: 'set' }, workload: owners, worldsMax: 20_000 } as const;
+const calm = { ...small, faults: [], crashesMax: 0 };
+const allTypes = { ...calm, protocol: refinedTypes, worldsMax: 50_000 };
+const backup = { faults: ['crash', 'old backup'], crashesMax: 1, diskFaultsMax: 1 } as const;
+const restored = { ...small, ...backup, protocol: refined };
+
 export const model = defineModel({
   name: 'crdts',
   topic: 'Coordination avoidance',
@@ -59,6 +65,7 @@ export const model = defineModel({
       change:
         'the fixed scope pings a silent peer, and messages list the elements of a set in order',
     },
+    { change: 'a whole state comes with deltas' },
   ],
   recorded,
   configs,
@@ -81,36 +88,13 @@ export const model = defineModel({
     settled,
     settings,
   },
-  refine: {
-    config: 'MCCrdtCoreCodeRefine.cfg',
-    protocol: refined,
-    options: { network: 'set' },
-    workload: owners,
-    faults: ['crash', 'old backup'],
-    crashesMax: 1,
-    crashable: ['a'],
-    diskFaultsMax: 1,
-    worldsMax: 20_000,
-  },
+  refine: { ...restored, config: 'MCCrdtCoreCodeRefine.cfg', crashable: ['a'] },
   refineAlso: [
+    { ...restored, config: 'MCCrdtCoreCodeRefineLarge.cfg' },
     {
-      config: 'MCCrdtCoreCodeRefineLarge.cfg',
-      protocol: refined,
-      options: { network: 'set' },
-      workload: owners,
-      faults: ['crash', 'old backup'],
-      crashesMax: 1,
-      diskFaultsMax: 1,
-      worldsMax: 20_000,
-    },
-    {
+      ...calm,
       config: 'MCCrdtCoreThreeRefine.cfg',
       protocol: refinedThree,
-      options: { network: 'set' },
-      workload: owners,
-      faults: [],
-      crashesMax: 0,
-      worldsMax: 20_000,
       waived: {
         Merge: {
           edges: 36,
@@ -118,17 +102,8 @@ export const model = defineModel({
         },
       },
     },
-    ...['MCCrdtCoreCodeRefineTypes.cfg', 'MCCrdtCoreCodeRefineTypesLarge.cfg'].map(
-      (config): RefineScopeDefinition => ({
-        config,
-        protocol: refinedTypes,
-        options: { network: 'set' },
-        workload: owners,
-        faults: [],
-        crashesMax: 0,
-        worldsMax: 50_000,
-      }),
-    ),
+    { ...allTypes, config: 'MCCrdtCoreCodeRefineTypes.cfg' },
+    { ...allTypes, config: 'MCCrdtCoreCodeRefineTypesLarge.cfg' },
   ],
   run: { protocol: () => replayed, operator: beginnings },
   condition: strongEventualConsistency,

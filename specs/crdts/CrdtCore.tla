@@ -117,11 +117,18 @@ MaySend(r) == TRUE
 StateMessage(r) ==
   [type |-> "State", source |-> r, state |-> state[r], seen |-> seen[r]]
 
+\* A state may come with deltas, to be relayed to a third replica.
+StateFor(r, p) ==
+  IF Peer(r) = {p} \/ Group(r, p) = NoDeltas THEN StateMessage(r)
+  ELSE [type |-> "State", source |-> r, state |-> state[r], seen |-> seen[r],
+        deltas |-> Group(r, p)]
+
+StateMessages(r) == {StateMessage(r)} \cup {StateFor(r, p) : p \in Peer(r)}
+
 Send(r) ==
   /\ mode[r] # "down"
   /\ MaySend(r)
-  /\ WithinNetBound(StateMessage(r))
-  /\ net' = net \cup {StateMessage(r)}
+  /\ \E m \in StateMessages(r) : WithinNetBound(m) /\ net' = net \cup {m}
   /\ UNCHANGED <<diskVars, known, mode, faultVars>>
 
 DeltaMessage(r, p) ==
@@ -152,7 +159,7 @@ CanMerge(r, m, after) ==
   m.type = "State" \/ (m.since \subseteq seen[r] /\ IsRootedStore(after))
 
 NewDeltas(r, m) ==
-  IF m.type = "State" THEN NoDeltas ELSE Unseen(m.deltas, seen[r])
+  IF "deltas" \in DOMAIN m THEN Unseen(m.deltas, seen[r]) ELSE NoDeltas
 
 \* Any message that was ever sent. One that cannot be merged only updates known.
 Merge(r, m) ==

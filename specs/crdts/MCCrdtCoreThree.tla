@@ -6,6 +6,9 @@
 (***************************************************************************)
 EXTENDS MCCrdtCoreCode
 
+\* The code leaves out the deltas only for a silent peer, and here is none.
+StatesWithDeltas(r) == {StateFor(r, p) : p \in Peer(r)}
+
 HasUpdated(r) == \E t \in seen[r] : t[1] = r
 
 \* The search continues only if both updates come before the first message.

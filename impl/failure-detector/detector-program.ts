@@ -13,7 +13,7 @@ import type {
   Setting,
   SwimEffect,
 } from './message.ts';
-import { answered, beat, nextBeat, ping, reconnect } from './probe.ts';
+import { answered, beat, isAliveOrSuspect, nextBeat, ping, reconnect } from './probe.ts';
 
 export type DetectorProgram = Program<
   Detector,
@@ -42,13 +42,29 @@ export function detectorProgram(setting: Setting): DetectorProgram {
       return sequence(empty, [(state) => join(state, records.at(-1) ?? 0), reconnect, nextBeat]);
     },
     receive: (state, message) =>
-      sequence(state, [...message.claims.map(learn), (next) => answer(next, message)]),
+      sequence(state, [
+        ...credibleClaims(state, message).map(learn),
+        (next) => answer(next, message),
+      ]),
     timeout: beat,
     call(state, { type }) {
       if (type === 'members') return withReply({ state, effects: [] }, allClaims(state));
       return withReply(sequence(state, [leave, announceLeave]), null);
     },
   };
+}
+
+/**
+ * A node that was cut off lists all others as dead. So a death in a whole list only makes a live member suspect, as in
+ * HashiCorp's memberlist, and that member has time to refute it.
+ */
+function credibleClaims({ members, self }: Detector, { type, claims }: Message): readonly Claim[] {
+  if (type !== 'Join' && type !== 'News') return claims;
+  return claims.map((claim) => {
+    const member = members.get(claim.node);
+    const isLive = claim.node !== self && member !== undefined && isAliveOrSuspect(member);
+    return isLive && claim.status === 'dead' ? { ...claim, status: 'suspect' } : claim;
+  });
 }
 
 const learn = (claim: Claim) => (state: Detector) => refute(state, claim) ?? hear(state, claim);

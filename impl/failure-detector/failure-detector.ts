@@ -1,6 +1,7 @@
 /** Two failure detectors, configured: SWIM with Lifeguard's additions for slow observers, and heartbeats with phi accrual. */
 
 import { withOptions } from '../lib/option-classes.ts';
+import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type DetectorProgram, detectorProgram } from './detector-program.ts';
@@ -33,7 +34,11 @@ const defaults = {
 export function failureDetector({ nodes, ...options }: DetectorOptions): Protocol<DetectorProgram> {
   if (new Set(nodes).size < nodes.length) throw new RangeError('two nodes have one name');
   const setting: Setting = { seeds: nodes, ...defaults, ...options };
-  const { beatTicks, windowBeats, numbers } = setting;
+  const { beatTicks, windowBeats, numbers, doubtMax, helpers, copies, claimsMax } = setting;
+  checkNonNegative({ doubtMax, helpers, copies, claimsMax });
+  checkPositive({ incarnationMax: setting.incarnationMax });
+  if (nodes.length > 1 && setting.seeds.length === 0)
+    throw new RangeError('seeds must name a node');
   if (![beatTicks, windowBeats, numbers].every((it) => Number.isSafeInteger(it) && it >= 1))
     throw new RangeError('beatTicks, windowBeats and numbers must be whole, and at least 1');
   if (!setting.seeds.every((seed) => nodes.includes(seed)))

@@ -3,7 +3,7 @@
  * list forever, or an old message would bring it back.
  */
 
-import { withEntry } from '../lib/collections/sorted-map.ts';
+import { mapValues, withEntry } from '../lib/collections/sorted-map.ts';
 import { persist } from '../lib/effects.ts';
 import type { NodeId, Step } from '../protocol.ts';
 import type { Claim, Setting, Status, SwimEffect } from './message.ts';
@@ -95,7 +95,15 @@ export function refute(state: Detector, claim: Claim): SwimStep | undefined {
   if (!isMember(state)) return undefined;
   if (!isNewer(claim, own(state))) return undefined;
   if (claim.incarnation >= state.setting.incarnationMax) return undefined;
-  return begin(state, claim.incarnation + 1);
+  return begin(claim.status === 'dead' ? withoutDeathGossip(state) : state, claim.incarnation + 1);
+}
+
+/** A node that was declared dead was probably cut off, so it stops gossiping the deaths that it has seen. */
+function withoutDeathGossip(state: Detector): Detector {
+  const members = mapValues(state.members, (member) =>
+    member.status === 'dead' ? { ...member, transmits: Number.MAX_SAFE_INTEGER } : member,
+  );
+  return { ...state, members };
 }
 
 /** A node that starts begins a new incarnation. That overrides all claims about earlier ones.

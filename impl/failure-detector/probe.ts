@@ -96,14 +96,21 @@ function helpersFor(state: Detector, node: NodeId): readonly NodeId[] {
 export const reconnect: Move = (state) => {
   const { setting, members, self: source, called } = state;
   const unknown = setting.seeds.filter((seed) => !members.has(seed));
-  const lost = [...unknown, ...othersWhere(state, ({ status }) => status === 'dead')].sort();
+  // A seed that has left and restarted finds the group only through another seed.
+  const hasSeed = setting.seeds.some((seed) => members.get(seed)?.status === 'alive');
+  const left = hasSeed ? [] : setting.seeds.filter((seed) => members.get(seed)?.status === 'left');
+  const lost = [
+    ...unknown,
+    ...left,
+    ...othersWhere(state, ({ status }) => status === 'dead'),
+  ].sort();
   const dest = nextOf(lost, called);
   if (dest === undefined) return undefined;
   const message = { type: 'Join', source, dest, claims: allClaims(state) } as const;
   return { state: { ...state, called: dest }, effects: [send(message)] };
 };
 
-const isAliveOrSuspect = ({ status }: Member): boolean =>
+export const isAliveOrSuspect = ({ status }: Member): boolean =>
   status === 'alive' || status === 'suspect';
 
 function othersWhere(

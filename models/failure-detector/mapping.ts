@@ -2,6 +2,7 @@
  * Maps worlds of impl/failure-detector to states of specs/failure-detector/Swim.tla. A node gossips a new claim in the same step.
  * So all claims are in the messages that were ever sent.
  */
+
 import {
   defineSignature,
   type Effect,
@@ -13,6 +14,7 @@ import {
 } from 'lockstep/model';
 import type { Detector, Member } from '../../impl/failure-detector/membership.ts';
 import type { Claim, Message } from '../../impl/failure-detector/message.ts';
+import { cached } from '../lib/cached.ts';
 
 const spec = defineSignature({
   module: 'Swim',
@@ -68,22 +70,12 @@ export function detectorOf({ nodes }: World, node: NodeId): Detector | undefined
   return nodes.get(node)?.state as Detector | undefined;
 }
 
-/** The engine caches by identity, so unchanged data must be the same object. */
-function remembered<From extends object, To>(convert: (from: From) => To): (from: From) => To {
-  const known = new WeakMap<From, To>();
-  return (from) => {
-    const to = known.get(from) ?? convert(from);
-    known.set(from, to);
-    return to;
-  };
-}
-
 const unknown = { status: 'unknown', inc: 0 };
-const entryOfMember = remembered(({ status, incarnation: inc }: Member) => ({ status, inc }));
+const entryOfMember = cached(({ status, incarnation: inc }: Member) => ({ status, inc }));
 const entryOf = (member: Member | undefined) =>
   member === undefined ? unknown : entryOfMember(member);
 
-const accusationsIn = remembered((messages: readonly unknown[]) => {
+const accusationsIn = cached((messages: readonly unknown[]) => {
   const accusations = new Map<string, object>();
   for (const { claims } of messages as readonly Message[])
     for (const { node, status, incarnation: inc } of claims)

@@ -12,10 +12,7 @@ import { calm } from '../../../models/failure-detector/scenarios.ts';
 import { PlainStage } from '../../stage.ts';
 
 function play(protocol: Protocol, moves: readonly (Event | Move)[]): PlainStage {
-  const stage = new PlainStage(createWorld(protocol, { strict: true }), mapping);
-  for (const move of moves)
-    for (const event of typeof move === 'function' ? move(stage.world) : [move]) stage.take(event);
-  return stage;
+  return new PlainStage(createWorld(protocol, { strict: true }), mapping).play(...moves);
 }
 
 test.each([{ nodes: ['a', 'a'] }, { seeds: ['b'] }, { windowBeats: 0 }, { windowBeats: 1.5 }])(

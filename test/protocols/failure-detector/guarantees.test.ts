@@ -30,8 +30,7 @@ function judge(protocol: Protocol) {
   const stage = new PlainStage(createWorld(protocol, { strict: true }), mapping);
   const ask = nodes.map((node) => call(node, { type: 'members' }));
   const moves = [...arrive('Join b a'), ...ask, ...calm(2, ...nodes), ...ask];
-  for (const move of [...moves, crash('b'), ...calm(26, 'a'), call('a', { type: 'members' })])
-    for (const event of typeof move === 'function' ? move(stage.world) : [move]) stage.take(event);
+  stage.play(...moves, crash('b'), ...calm(26, 'a'), call('a', { type: 'members' }));
   const verdict = detectorGuarantees.judge(stage);
   return verdict.verdict === 'violation' ? verdict.broken : verdict.verdict;
 }

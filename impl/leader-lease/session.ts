@@ -62,7 +62,7 @@ export function ask(
     beat: 0,
     ackedBeat: 0,
   };
-  return { state: withSession(state, look.lock, session), effects: [nextBeat(look.lock)] };
+  return { state: withSession(state, look.lock, session), effects: [nextBeat(session, now)] };
 }
 
 /** The store has granted its claim.
@@ -96,7 +96,8 @@ export function tick(state: Client, lock: string, now: Time): ClientStep | undef
   if (session === undefined) return undefined;
   const beat = Math.max(session.beat + 1, beatAt(session, now));
   if (beat - session.ackedBeat >= state.setting.beats) return undefined;
-  return { state: withSession(state, lock, { ...session, beat }), effects: [nextBeat(lock)] };
+  const next = { ...session, beat };
+  return { state: withSession(state, lock, next), effects: [nextBeat(next, now)] };
 }
 
 /** A leader renews with every beat, so a few requests may be lost.
@@ -105,7 +106,7 @@ export function renew(state: Client, lock: string): ClientStep | undefined {
   const session = state.sessions.get(lock);
   if (!session?.leads) return undefined;
   const { token, beat } = session;
-  if (beat > state.setting.renewalsMax) return undefined;
+  if (beat === 0 || beat > state.setting.renewalsMax) return undefined;
   const { self: source, setting } = state;
   const request: Message = { type: 'Renew', source, dest: setting.store, lock, token, beat };
   return { state, effects: sendTo(setting, request) };
@@ -138,11 +139,13 @@ function withSession(state: Client, lock: string, session: Session): Client {
   return { ...state, sessions: withEntry(state.sessions, lock, session) };
 }
 
-/** The name of the timer is the lock's with a prefix: there is also a timer `retry`. */
-function nextBeat(lock: string): LeaseEffect {
-  return setTimer(beatOf(lock), ticks.beat);
+/** After a late timer the next one is shorter. Otherwise the delays would add up, and use up the margin for clock drift. */
+function nextBeat({ look, since, beat }: Session, now: Time): LeaseEffect {
+  const late = Math.max(0, now.monotonic - since - beat * ticks.beat);
+  return setTimer(beatOf(look.lock), ticks.beat - late);
 }
 
+/** The name of the timer is the lock's with a prefix: there is also a timer `retry`. */
 export function beatOf(lock: string): string {
   return `beat ${lock}`;
 }

@@ -2,6 +2,7 @@
  * Maps worlds of impl/leader-lease to SteadyClocks.tla, one of whose ticks is a renewal period. A session's ticks are its beats. The
  * store takes all ticks of a lease at once, when its timer fires. Renewals are read from the messages.
  */
+
 import {
   type ActionOf,
   defineSignature,
@@ -12,6 +13,7 @@ import {
 } from 'lockstep/model';
 import { type MessageOf, ticks } from '../../impl/leader-lease/message.ts';
 import type { Session } from '../../impl/leader-lease/session.ts';
+import { cached } from '../lib/cached.ts';
 import { reusing } from '../lib/reusing.ts';
 import {
   actionsOf,
@@ -102,7 +104,8 @@ function clockedActions(step: MappingContext): MappedOf<typeof spec> {
       ? [...repeated(['TickStore'], leaseBeats(step)), ['LeaseEnds']]
       : [['ProtocolStep']],
   );
-  return [...sessionActions(step), ...steps];
+  const isClient = step.after.protocol.clients.includes(step.node);
+  return isClient ? [...steps, ...sessionActions(step)] : [...sessionActions(step), ...steps];
 }
 
 function sessionActions({ before, after }: MappingContext): readonly Action[] {
@@ -132,12 +135,8 @@ function leaseBeats({ before, node }: MappingContext): number {
   return (settings.of(before)?.beats ?? 3) + 1;
 }
 
-const running = new WeakMap<World, ReadonlyMap<string, Running>>();
-
 /** The sessions that wait or lead, by name. */
-function runningIn(world: World): ReadonlyMap<string, Running> {
-  const known = running.get(world);
-  if (known !== undefined) return known;
+const runningIn = cached((world: World): ReadonlyMap<string, Running> => {
   const sessions = new Map<string, Running>();
   for (const client of world.protocol.clients) {
     const session = sessionOf(world, client);
@@ -152,9 +151,8 @@ function runningIn(world: World): ReadonlyMap<string, Running> {
     const renewals = new Map(requests.map((request) => [request.beat, isGranted(world, request)]));
     sessions.set(nameOf(world, client, session.look.number), { session, renewals });
   }
-  running.set(world, sessions);
   return sessions;
-}
+});
 
 /**
  * Raft's leader holds its answer until a read index is confirmed, and the end of the lease may be committed meanwhile. So at that

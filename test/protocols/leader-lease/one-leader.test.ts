@@ -3,8 +3,7 @@
  * that exception the condition is more than leases can guarantee, and a generated history shows it.
  */
 import { expect, test } from 'vitest';
-import { arrive, loseAll } from '../../../harness/conformance/model/moves.ts';
-import type { Move } from '../../../harness/conformance/model/scenario.ts';
+import { arrive, loseAll, timer } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { leaderLease } from '../../../impl/leader-lease/leader-lease.ts';
 import type { Protocol } from '../../../impl/protocol.ts';
@@ -30,18 +29,8 @@ const tooShort: Protocol = {
 /** Alice leads for a beat. Her renewal is lost, and the store gives the lease to Bob. */
 function takeover(protocol: Protocol): PlainStage {
   const stage = new PlainStage(createWorld(protocol, { strict: true }), mapping);
-  const play = (...moves: readonly Move[]) => {
-    for (const move of moves) for (const event of move(stage.world)) stage.take(event);
-  };
-  const lead = (client: string) => {
-    stage.take(acquire(client));
-    play(...arrive('Look', 'Free', 'Claim', 'Granted'));
-  };
-  lead('alice');
-  stage.take({ type: 'timer', node: 'alice', timer: 'beat jobs' });
-  play(loseAll);
-  stage.take(leaseEnds);
-  lead('bob');
+  const lead = (client: string) => [acquire(client), ...arrive('Look', 'Free', 'Claim', 'Granted')];
+  stage.play(...lead('alice'), timer('alice', 'beat jobs'), loseAll, leaseEnds, ...lead('bob'));
   expect(leadersOf(stage.world, 'jobs')).toEqual(['alice', 'bob']);
   return stage;
 }

@@ -1,7 +1,7 @@
 /** The node between the relays and the warehouse: the broker of impl/message-broker, with the push gateway as an option. */
 import { andThen } from '../lib/steps.ts';
 import { brokerProgram } from '../message-broker/broker.ts';
-import type { Broker, Snapshot } from '../message-broker/broker-state.ts';
+import { type Broker, queueOf, type Snapshot } from '../message-broker/broker-state.ts';
 import {
   type Message as BrokerMessage,
   type BrokerRecord,
@@ -36,6 +36,17 @@ function migrated(records: readonly Durable[]): readonly (BrokerRecord | Snapsho
   return [...sent, ...current];
 }
 
+/**
+ * An applied event stays applied, so the acknowledgement of any delivery counts. If a round trip takes longer than the
+ * visibility timeout, every receipt is outdated on arrival.
+ */
+function withCurrentReceipt(state: Broker, message: BrokerMessage): BrokerMessage {
+  if (message.type !== 'Acknowledge') return message;
+  const { held } = message;
+  const { receipt } = queueOf(state, held.queue).messages.get(held.number) ?? held;
+  return { ...message, held: { ...held, receipt } };
+}
+
 export type BrokerProgram = Program<Broker, Message, Durable, never, never, Effect>;
 
 export function brokerNode(setting: Setting): BrokerProgram {
@@ -57,7 +68,7 @@ export function brokerNode(setting: Setting): BrokerProgram {
     receive(state, message) {
       if (message.type === 'Publish') return storeBatch(setting, state, message);
       if ('number' in message) return acknowledge(setting, state, message.number);
-      return broker.receive(state, message as BrokerMessage);
+      return broker.receive(state, withCurrentReceipt(state, message as BrokerMessage));
     },
     timeout: (state, timer) =>
       timer === 'redeliver' ? redeliver(setting, state) : broker.timeout(state, timer),

@@ -2,7 +2,7 @@
 import { type RequestTable, recordRequest } from '../lib/client/request-table.ts';
 import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
 import type { NodeId } from '../protocol.ts';
-import type { OrderEvent, Requester, Setting, ShopRecord } from './message.ts';
+import type { MessageOf, OrderEvent, Requester, Setting, ShopRecord } from './message.ts';
 
 export interface Row {
   readonly version: number;
@@ -22,6 +22,8 @@ export interface Shop {
   readonly last: number;
   /** The open transactions, by the order that each has locked. A crash rolls them back. */
   readonly open: ReadonlyMap<string, Transaction>;
+  /** The requests that wait for the lock of their order, oldest first. At most one of each client. Volatile. */
+  readonly waiting: readonly MessageOf<'Change'>[];
   readonly rows: ReadonlyMap<string, Row>;
   /** The last committed request of each client. */
   readonly requests: RequestTable;
@@ -79,6 +81,7 @@ export function restored(setting: Setting, records: readonly (ShopRecord | Snaps
     setting,
     last: 0,
     open: new Map(),
+    waiting: [],
     rows: new Map(),
     requests: new Map(),
     outbox: new Map(),

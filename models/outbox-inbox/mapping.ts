@@ -3,7 +3,6 @@ import {
   type ActionOf,
   defineSignature,
   inferred,
-  type MappedOf,
   type MappingContext,
   stutter,
   type World,
@@ -55,21 +54,20 @@ export const mapping = spec.mapping({
       const { type, order } = context.event.input as ShopInput;
       if (type === 'change') return written(context);
       const found = openIn(context.before).get(order);
-      return found === undefined ? stutter : ['Abort', named(context.before, found.event)];
+      return found ? [['Abort', named(context.before, found.event)], ...written(context)] : stutter;
     },
     crash: ({ node }) => (node === 'shop' ? ['Crash'] : stutter),
   },
 });
 
-function written(context: MappingContext): MappedOf<typeof spec> {
+function written(context: MappingContext): readonly Action[] {
   const { effects, node, after } = context;
-  const records = effects.flatMap((one) =>
-    one.kind === 'persist' ? [one.record as LogRecord] : [],
-  );
-  const [first] = effects;
-  // With log tailing, a transaction begins without a record.
-  if (node === 'shop' && first?.kind === 'setTimer') return ['Begin', orderOf(after, first.timer)];
-  return records.flatMap((record) => actionsOf(record, context));
+  return effects.flatMap((one): readonly Action[] => {
+    if (one.kind === 'persist') return actionsOf(one.record as LogRecord, context);
+    // With log tailing, a transaction begins without a record.
+    const isTailing = node === 'shop' && shopOf(context.before)?.setting.capture === 'tailing';
+    return isTailing && one.kind === 'setTimer' ? [['Begin', orderOf(after, one.timer)]] : [];
+  });
 }
 
 /** The engine finds the event of a record that names none. */

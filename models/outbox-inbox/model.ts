@@ -30,6 +30,9 @@ const refine = {
   worldsMax: 100_000,
 } as const;
 
+const calm = (config: string, protocol: typeof refined, ...orders: string[]) =>
+  ({ ...refine, config, protocol, workload: itself(...orders), crashesMax: 0 }) as const;
+
 export const model = defineModel({
   name: 'outbox-inbox',
   topic: 'Messaging',
@@ -39,6 +42,7 @@ export const model = defineModel({
     'Dudycz, How Postgres sequences issues can impact your messaging guarantees, 2022',
     'Helland, Life beyond Distributed Transactions, CIDR 2007',
   ],
+  revisions: [{ change: 'requests queue for a lock, and late confirmations count' }],
   recorded,
   configs: [
     'MCExactlyOnce.cfg',
@@ -82,33 +86,11 @@ export const model = defineModel({
     crashable: ['shop', 'broker', 'warehouse'],
   },
   refineAlso: [
+    calm('MCOutboxInboxRefineTail.cfg', refinedTail, 'o1'),
+    calm('MCOutboxInboxRefineTailLarge.cfg', refinedTailLarge, 'o1', 'o2'),
+    calm('MCOutboxInboxRefineOutbox.cfg', refinedOutbox, 'o1', 'o2'),
     {
-      ...refine,
-      config: 'MCOutboxInboxRefineTail.cfg',
-      protocol: refinedTail,
-      workload: itself('o1'),
-      crashesMax: 0,
-    },
-    {
-      ...refine,
-      config: 'MCOutboxInboxRefineTailLarge.cfg',
-      protocol: refinedTailLarge,
-      workload: itself('o1', 'o2'),
-      crashesMax: 0,
-    },
-    {
-      ...refine,
-      config: 'MCOutboxInboxRefineOutbox.cfg',
-      protocol: refinedOutbox,
-      workload: itself('o1', 'o2'),
-      crashesMax: 0,
-    },
-    {
-      ...refine,
-      config: 'MCOutboxInboxRefineInbox.cfg',
-      protocol: refinedInbox,
-      workload: itself('o1'),
-      crashesMax: 0,
+      ...calm('MCOutboxInboxRefineInbox.cfg', refinedInbox, 'o1'),
       waived: {
         Publish: {
           edges: 16,

@@ -8,6 +8,7 @@ import {
   countPromise,
   type Leader,
   type LeaderStep,
+  noteRejection,
   recover,
   repeatDecision,
   requestVotes,
@@ -34,6 +35,8 @@ export function leaderProgram(transaction: Transaction): LeaderProgram {
           return repeatDecision(state, message.source) ?? activate(state);
         case 'Phase1b':
           return countPromise(state, message);
+        case 'Nack':
+          return noteRejection(state, message);
         case 'Phase2b':
           // The transaction's leader may have failed, and this one may be the only survivor.
           return whenActive(state, (activated) => countAcceptance(activated, message));

@@ -44,6 +44,8 @@ export type Phase1a = Of<'Phase1a', { rm: NodeId; ballot: number }>;
 export type Phase1b = Of<'Phase1b', { rm: NodeId; ballot: number; last: LastProposal }>;
 export type Phase2a = Of<'Phase2a', { rm: NodeId } & Proposal>;
 export type Phase2b = Of<'Phase2b', { rm: NodeId } & Proposal>;
+/** To a leader: the acceptor has promised this higher ballot. */
+export type Nack = Of<'Nack', { rm: NodeId; promised: number }>;
 export type DecisionMessage = Of<'Commit' | 'Abort'>;
 
 export type Message =
@@ -54,6 +56,7 @@ export type Message =
   | Phase1b
   | Phase2a
   | Phase2b
+  | Nack
   | DecisionMessage;
 
 /** A participant's record: the earliest phase in which it may recover. `refused`: it aborted by itself, and voted so. */
@@ -84,10 +87,12 @@ export function decisionType(decision: Decision): 'Commit' | 'Abort' {
   return decision === 'committed' ? 'Commit' : 'Abort';
 }
 
-/** In ticks. They affect only latency, not safety. */
+/** In ticks. They do not affect safety. */
 export const ticks = {
   /** Between two sendings of the same message. */
   resend: 10,
   /** How long the first leader waits for a vote before it begins a ballot; the second twice as long, and so on. */
   voteTimeout: 30,
+  /** The limit of the first leader's backoff. */
+  voteTimeoutMax: 1920,
 } as const;

@@ -5,6 +5,7 @@
  */
 
 import { withOptions } from '../lib/option-classes.ts';
+import { checkNonNegative } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type AcceptorProgram, acceptorProgram } from './acceptor.ts';
@@ -23,6 +24,7 @@ export type PaxosCommitProgram =
 /** Throws RangeError if there are no participants, acceptors or leaders, or if two nodes have one name. */
 export function paxosCommit(transaction: Transaction): Protocol<PaxosCommitProgram> {
   const { participants, acceptors, leaders, client } = transaction;
+  checkNonNegative({ ballotMax: transaction.ballotMax ?? Infinity });
   const roles: readonly (readonly [readonly NodeId[], PaxosCommitProgram])[] = [
     [participants, participantProgram(transaction)],
     [acceptors, acceptorProgram(transaction)],

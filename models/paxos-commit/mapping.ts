@@ -3,6 +3,7 @@
  * sent message, even if a crash came first: that message is then lost. So a crash is a stuttering step, and so is a restart unless
  * work was lost.
  */
+
 import {
   type ActionOf,
   defineSignature,
@@ -23,6 +24,7 @@ import type {
   Transaction,
 } from '../../impl/paxos-commit/message.ts';
 import { noProposal } from '../../impl/paxos-commit/message.ts';
+import { cached } from '../lib/cached.ts';
 
 /** PaxosCommit.tla, in its order. */
 const spec = defineSignature({
@@ -198,25 +200,10 @@ function answerTo(
   return { type: 'Phase1b', source, ...content, last: accepted(before, content.rm) };
 }
 
-function bodyOf(message: Message): readonly unknown[] {
-  switch (message.type) {
-    case 'Phase1a':
-      return [
-        remembered(message, () => ({ type: 'Phase1a', rm: message.rm, ballot: message.ballot })),
-      ];
-    case 'Phase2a':
-      return message.ballot === 0 ? [] : [remembered(message, () => withoutEnvelope(message))];
-    case 'Commit':
-    case 'Abort':
-      return [remembered(message, () => ({ type: message.type }))];
-    default:
-      return [];
-  }
-}
-
-function withoutEnvelope({ source: _, dest: __, ...body }: Message): unknown {
-  return body;
-}
+const bodyOf = cached(({ source: _, dest: __, ...body }: Message): readonly unknown[] => {
+  if (body.type === 'Phase2a') return body.ballot === 0 ? [] : [body];
+  return ['Phase1a', 'Commit', 'Abort'].includes(body.type) ? [body] : [];
+});
 
 /** Memoized by identity, because the engine converts each object only once. */
 function remembered(original: object, convert: () => unknown): unknown {

@@ -71,12 +71,27 @@ const configs = [
   }),
 ] as const;
 
+const exhaustive = (config: string, transaction: Transaction, crashable: readonly string[]) =>
+  ({
+    config,
+    protocol: paxosCommit(transaction),
+    options: { network: 'set' },
+    workload: everything(transaction),
+    faults: ['crash', 'crash in the middle of a step'],
+    crashesMax: 1,
+    crashable,
+    worldsMax: 100_000,
+  }) as const;
+
 export const model = defineModel({
   name: 'paxos-commit',
   topic: 'Transactions',
   book: ['12.3'],
   sources: ['Gray and Lamport, Consensus on Transaction Commit, ACM TODS 31(1), 2006'],
-  revisions: [{ change: 'the timer of a missing vote is named `vote`', timers: { doubt: 'vote' } }],
+  revisions: [
+    { change: 'the timer of a missing vote is named `vote`', timers: { doubt: 'vote' } },
+    { change: 'acceptors reject low ballots, and leaders back off' },
+  ],
   recorded,
   configs,
   mapping: mappingFor([replayed, refined, refinedPair, refinedQuorum]),
@@ -96,37 +111,10 @@ export const model = defineModel({
     settings,
     survives: dispensable(replayed),
   },
-  refine: {
-    config: 'MCPaxosCommitRefine.cfg',
-    protocol: paxosCommit(refined),
-    options: { network: 'set' },
-    workload: everything(refined),
-    faults: ['crash', 'crash in the middle of a step'],
-    crashesMax: 1,
-    crashable: ['leader1'],
-    worldsMax: 100_000,
-  },
+  refine: exhaustive('MCPaxosCommitRefine.cfg', refined, ['leader1']),
   refineAlso: [
-    {
-      config: 'MCPaxosCommitRefinePair.cfg',
-      protocol: paxosCommit(refinedPair),
-      options: { network: 'set' },
-      workload: everything(refinedPair),
-      faults: ['crash', 'crash in the middle of a step'],
-      crashesMax: 1,
-      crashable: ['rm1', 'acc1'],
-      worldsMax: 100_000,
-    },
-    {
-      config: 'MCPaxosCommitRefineQuorum.cfg',
-      protocol: paxosCommit(refinedQuorum),
-      options: { network: 'set' },
-      workload: everything(refinedQuorum),
-      faults: ['crash', 'crash in the middle of a step'],
-      crashesMax: 1,
-      crashable: ['acc1'],
-      worldsMax: 100_000,
-    },
+    exhaustive('MCPaxosCommitRefinePair.cfg', refinedPair, ['rm1', 'acc1']),
+    exhaustive('MCPaxosCommitRefineQuorum.cfg', refinedQuorum, ['acc1']),
   ],
   soak,
   object: decision,

@@ -3,9 +3,11 @@
  * The transaction ends as long as a majority of the acceptors and one leader are up.
  */
 import {
+  call,
   callsOf,
   type Event,
   type FinishedRun,
+  input,
   lastOperation,
   type NodeId,
   openOperation,
@@ -25,9 +27,9 @@ export function workload(transaction: Transaction) {
     for (const rm of participants) {
       const state = stateOf<Participant>(world, rm);
       if (state === undefined) continue;
-      if (callsOf(world, rm) < 2) events.push(call(rm, 'read'));
+      if (callsOf(world, rm) < 2) events.push(call(rm, { type: 'read' }));
       if (state.phase === 'working' && mayRefuse(transaction, world, rm)) {
-        events.push(input(rm, 'refuse'));
+        events.push(input(rm, { type: 'refuse' }));
       }
     }
     // When a leader is down, an operator asks another to take over.
@@ -37,7 +39,7 @@ export function workload(transaction: Transaction) {
       events.push(
         ...leaders
           .filter((leader) => !isActive(leader))
-          .map((leader) => input(leader, 'take over')),
+          .map((leader) => input(leader, { type: 'take over' })),
       );
     }
     return events;
@@ -49,12 +51,12 @@ export function everything({ participants, leaders }: Transaction) {
   return (world: World): readonly Event[] => [
     ...participants.flatMap((rm) =>
       stateOf<Participant>(world, rm)?.phase === 'working'
-        ? [input(rm, 'prepare'), input(rm, 'refuse')]
+        ? [input(rm, { type: 'prepare' }), input(rm, { type: 'refuse' })]
         : [],
     ),
     ...leaders.flatMap((leader) =>
       stateOf<{ isActive: boolean }>(world, leader)?.isActive === false
-        ? [input(leader, 'take over')]
+        ? [input(leader, { type: 'take over' })]
         : [],
     ),
   ];
@@ -65,15 +67,15 @@ function clientEvents(client: NodeId, world: World): readonly Event[] {
   // Also when the answer has just come: a client that gives up cannot know.
   const last = lastOperation(world.history, client);
   const mayGiveUp = last !== undefined && (last.return ?? world.time) >= world.time - 2;
-  if (mayGiveUp) events.push(input(client, 'give up'));
+  if (mayGiveUp) events.push(input(client, { type: 'give up' }));
   if (openOperation(world, client) !== undefined) return events;
   const asked = (type: string) =>
     world.history.filter(
       ({ process, operation }) =>
         process === client && (operation as ClientOperation).type === type,
     ).length;
-  if (asked('commit') < 2) events.push(call(client, 'commit'));
-  if (asked('query') < 2) events.push(call(client, 'query'));
+  if (asked('commit') < 2) events.push(call(client, { type: 'commit' }));
+  if (asked('query') < 2) events.push(call(client, { type: 'query' }));
   return events;
 }
 
@@ -90,14 +92,6 @@ function isUp({ nodes }: World, node: NodeId): boolean {
 /** Undefined while the node is down. */
 function stateOf<State>({ nodes }: World, node: NodeId): State | undefined {
   return nodes.get(node)?.state as State | undefined;
-}
-
-function call(node: NodeId, type: ClientOperation['type'] | 'read'): Event {
-  return { type: 'call', node, operation: { type } };
-}
-
-function input(node: NodeId, type: string): Event {
-  return { type: 'input', node, input: { type } };
 }
 
 /** The reason why the run has not settled after the faults have stopped, or undefined. */

@@ -15,7 +15,7 @@ import {
   startClient,
 } from '../lib/client/retrying-client.ts';
 import type { Effect, NodeId, Program, Step } from '../protocol.ts';
-import type { Message, Operation, Output, Setting } from './message.ts';
+import { type Message, needsLeader, type Operation, type Output, type Setting } from './message.ts';
 
 export interface Client extends ClientState<OpenRequest> {
   /** The session token. A crash ends the session, and the next one begins with 0. */
@@ -24,6 +24,8 @@ export interface Client extends ClientState<OpenRequest> {
   readonly opened: number;
   /** The presumed leader. */
   readonly leader: NodeId;
+  /** The replica for follower reads: the nearest one, until a read times out there and another one answers. */
+  readonly follower: NodeId;
 }
 
 /** The operation that is open. */
@@ -67,6 +69,14 @@ function completeAt(client: Client, at: number, output: Output): ClientStep {
   return endRequest({ ...client, seen }, { type: 'ok', output }, untimed);
 }
 
+/** The client stays with the replica that answered, or every read would wait for a failed one first. */
+function withResponder(client: Client, { operation }: OpenRequest, source: NodeId): Client {
+  if (operation.at !== undefined) return client;
+  return isFollowerRead(operation)
+    ? { ...client, follower: source }
+    : { ...client, leader: source };
+}
+
 function receive(client: Client, message: Message): ClientStep {
   const { open } = client;
   if (open === undefined) return undefined;
@@ -82,7 +92,7 @@ function receive(client: Client, message: Message): ClientStep {
       });
     case 'Value': {
       const { at, values } = message;
-      return completeAt(client, at, { at, values });
+      return completeAt(withResponder(client, open, message.source), at, { at, values });
     }
     case 'Redirect': {
       const { leader } = message;
@@ -101,7 +111,9 @@ function receive(client: Client, message: Message): ClientStep {
   }
 }
 
-const followerLevels: readonly string[] = ['bounded', 'session', 'any'];
+function isFollowerRead(operation: Operation): boolean {
+  return operation.type === 'read' && !needsLeader(operation.level);
+}
 
 export type ClientProgram = Program<Client, Message, BlockTaken, Operation, never, ReadEffect>;
 
@@ -125,13 +137,18 @@ export function clientProgram(setting: ClientSetting): ClientProgram {
     replicas[(clients.indexOf(self) + 1) % replicas.length] as NodeId;
   return {
     start: (self, records) => ({
-      state: { ...startClient(self, records), seen: 0, opened: 0, leader: first },
+      state: {
+        ...startClient(self, records),
+        seen: 0,
+        opened: 0,
+        leader: first,
+        follower: nearest(self),
+      },
       effects: [],
     }),
     call(client, operation) {
-      const { self, leader } = client;
-      const isNear = operation.type === 'read' && followerLevels.includes(operation.level);
-      const replica = operation.at ?? (isNear ? nearest(self) : leader);
+      const { follower, leader } = client;
+      const replica = operation.at ?? (isFollowerRead(operation) ? follower : leader);
       return beginRequest(client, { operation, replica }, rules);
     },
     receive: receive,

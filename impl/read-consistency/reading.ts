@@ -19,6 +19,9 @@ export interface Waiting extends Read {
   /** The id of its read index request. */
   readonly round?: number;
   readonly isConfirmed?: true;
+  /** Of a bounded read: the first request to the leader since it arrived, and the answer to that or a later one. */
+  readonly request?: number;
+  readonly revision?: number;
 }
 
 export interface Reader {
@@ -55,7 +58,9 @@ function mayReply(state: Reader, read: Waiting, replica: View): boolean {
     case 'lease':
       return read.isConfirmed === true || hasLease(state, replica);
     case 'bounded':
-      return isWithinBound(state, replica);
+      return (
+        isWithinBound(state, replica) || revisionOf(replica.state) >= (read.revision ?? Infinity)
+      );
     case 'session':
       return revisionOf(replica.state) >= read.token;
     default:
@@ -147,19 +152,28 @@ function askBound(state: Reader, dest: NodeId, { self: source, now }: View): Rea
   };
 }
 
-/** A client has one read at a time, so a later one replaces the one that waits. */
+/** A client has one read at a time, so a later one replaces the one that waits. A follower can still use its earlier ones. */
 function receiveRead(state: Reader, read: Read, replica: View): ReaderStep | undefined {
   const { reads, setting } = state;
   if (reads.some(({ source, number }) => source === read.source && number > read.number))
     return undefined;
-  const others = reads.filter(({ source }) => source !== read.source);
-  const step = serve({ ...state, reads: [...others, read] }, replica);
+  const isFollower = setting.replicas.includes(read.source);
+  const others = reads.filter(
+    ({ source, number }) => source !== read.source || (isFollower && number < read.number),
+  );
+  const added = read.level === 'bounded' ? { ...read, request: state.number + 1 } : read;
+  const step = serve({ ...state, reads: [...others, added] }, replica);
   return { ...step, state: { ...step.state, reads: step.state.reads.slice(-setting.readsMax) } };
 }
 
-function receiveBound(state: Reader, message: ReadReply, replica: View): ReaderStep | undefined {
-  if (state.bound?.number !== message.number) return undefined;
-  return serve({ ...state, bound: { ...state.bound, revision: message.at } }, replica);
+/** However late an answer is, it is fresh for the reads that arrived before its request. So a round trip may exceed the bound. */
+function receiveBound(state: Reader, message: ReadReply, replica: View): ReaderStep {
+  const { number, at: revision } = message;
+  const reads = state.reads.map((read) =>
+    (read.request ?? Infinity) <= number ? { revision, ...read } : read,
+  );
+  const bound = state.bound?.number === number ? { ...state.bound, revision } : state.bound;
+  return serve({ ...state, reads, bound }, replica);
 }
 
 function confirmed(state: Reader, round: number | string): Reader {

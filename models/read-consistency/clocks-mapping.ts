@@ -16,7 +16,7 @@ import { reusing } from '../lib/reusing.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { byReplica, marginOf, replayedOptions, replicasOf } from './scopes.ts';
 import { settings } from './settings.ts';
-import { newReplies, requestOf, roundOf, trafficOf, unseenEvents } from './traffic.ts';
+import { hasOwnIndex, newReplies, requestOf, roundOf, trafficOf, unseenEvents } from './traffic.ts';
 import { replicaIn } from './workload.ts';
 
 const spec = defineSignature({
@@ -149,7 +149,10 @@ function reads(step: MappingContext): readonly Action[] {
   const actions: Action[] = [];
   if (answer && boundAt(before, node) && answer.number === old?.host.bound?.number)
     actions.push(['ReceiveBound', node, answer.at]);
-  for (const { at } of newReplies(step, 'bounded')) actions.push(['ReadByBound', node, at]);
+  for (const reply of newReplies(step, 'bounded'))
+    actions.push(
+      hasOwnIndex(before, reply) ? ['ReadByIndex', node] : ['ReadByBound', node, reply.at],
+    );
   for (const reply of newReplies(step, 'lease')) {
     const id = requestOf(old, reply);
     const isOwn =

@@ -54,6 +54,7 @@ export const model = defineModel({
       change: 'the replicas run Raft, and a new log is recorded as complete at once',
       specification: 'replaced',
     },
+    { change: 'a client stays with the replica that answered' },
   ],
   recorded,
   configs: [

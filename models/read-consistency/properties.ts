@@ -102,8 +102,8 @@ export const stepProperties = [
     },
   ),
   stepProperty<Replica>(
-    "a bounded read is answered within an unexpired bound, from a store that has the leader's revision",
-    (step) => repliedTo(step, 'bounded').length > 0,
+    "a bounded read is answered at once only within an unexpired bound, from a store that has the leader's revision",
+    (step) => !!received(step, 'Read') && repliedTo(step, 'bounded').length > 0,
     (step) => {
       const { revision = Number.NaN, until = 0 } = step.after.host.bound ?? {};
       return isBefore(step, until) && revisionOf(step.after.raft.stable.machine.store) >= revision;

@@ -1,9 +1,12 @@
 /** The terms, votes and replies of a run, derived from its messages. No crash undoes a message, so the further mappings read them here. */
+
 import { type MappingContext, type NodeId, stutter, type World } from 'lockstep/model';
 import type { ServerMessage } from '../../impl/raft/message.ts';
 import type { Level, Message, ReadReply } from '../../impl/read-consistency/message.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';
+import { cached } from '../lib/cached.ts';
 import { environmentStutters } from '../lib/environment-stutters.ts';
+import { foldSent } from '../lib/fold-sent.ts';
 
 type AnyMessage = Message | ServerMessage;
 
@@ -35,20 +38,7 @@ export const unseenEvents = {
   jump: stutter,
 } as const;
 
-const byMessages = new WeakMap<object, Traffic>();
-let recent = { messages: [] as readonly unknown[], traffic: silence };
-
-export function trafficOf({ network: { everSent } }: World): Traffic {
-  const known = byMessages.get(everSent);
-  if (known !== undefined) return known;
-  // Consecutive worlds of a run differ in their last messages only.
-  if (recent.messages.some((message, index) => everSent[index] !== message))
-    recent = { messages: [], traffic: silence };
-  const added = (everSent as readonly AnyMessage[]).slice(recent.messages.length);
-  recent = { messages: everSent, traffic: added.reduce(withMessage, recent.traffic) };
-  byMessages.set(everSent, recent.traffic);
-  return recent.traffic;
-}
+export const trafficOf = cached(foldSent(silence, withMessage));
 
 function withMessage(traffic: Traffic, message: AnyMessage): Traffic {
   const { terms, votes, rounds, levels, replies } = traffic;
@@ -116,4 +106,13 @@ export function requestOf(replica: Replica | undefined, reply: ReadReply): numbe
   const reads = replica?.host.reads ?? [];
   return reads.find(({ source, number }) => source === reply.dest && number === reply.number)
     ?.round;
+}
+
+/** Whether the reply covers the leader's answer to a request that the replica sent after the client's read. */
+export function hasOwnIndex({ network }: World, reply: ReadReply): boolean {
+  const all = network.everSent as readonly AnyMessage[];
+  const asked = ({ dest, number }: ReadReply) =>
+    all.findIndex((one) => one.type === 'Read' && one.source === dest && one.number === number);
+  const answers = all.filter((one) => one.type === 'Value').filter(({ at }) => at <= reply.at);
+  return answers.some((one) => one.dest === reply.source && asked(one) > asked(reply));
 }

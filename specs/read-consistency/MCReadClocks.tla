@@ -17,7 +17,7 @@ Join(r, t) ==
     /\ voted' = [voted EXCEPT ![r] = t]
     /\ UNCHANGED <<promise, leasing, following, replies, ended>>
 
-\* A lease read that has waited for a read index of its own: see ReadIndex.tla.
+\* A read that has waited for a read index of its own: see ReadIndex.tla.
 ReadByIndex(r) == Reply
 
 ReplayNext ==

@@ -59,8 +59,7 @@ export function lock(locks: Locks, request: LockRequest): Locks | undefined {
 
 /** Queues the request. Returns undefined if that would be a deadlock. */
 export function enqueue(locks: Locks, request: LockRequest): Locks | undefined {
-  // An upgrade goes first: all others would wait for its read lock anyway.
-  const queue = upgrades(locks, request) ? [request, ...locks.queue] : [...locks.queue, request];
+  const queue = locks.queue.toSpliced(placeFor(locks, request), 0, request);
   const after = { ...locks, queue };
   return isDeadlocked(after, request) ? undefined : after;
 }
@@ -105,8 +104,17 @@ function requestsBefore(locks: Locks, request: LockRequest): readonly LockReques
   if (locks.timestamps.has(request.tx))
     return locks.queue.filter(({ tx }) => isOlder(locks, tx, request.tx));
   const place = locks.queue.findIndex(({ tx }) => tx === request.tx);
-  const isFirst = upgrades(locks, request);
-  return isFirst ? [] : locks.queue.slice(0, place < 0 ? undefined : place);
+  return locks.queue.slice(0, place < 0 ? placeFor(locks, request) : place);
+}
+
+/**
+ * An upgrade goes before the first request that waits for its transaction anyway, as in PostgreSQL. If it passed all requests,
+ * a stream of upgrades could starve a scan.
+ */
+function placeFor(locks: Locks, request: LockRequest): number {
+  const own = upgrades(locks, request) ? (locks.held.get(request.tx) ?? []) : [];
+  const place = locks.queue.findIndex((waiting) => own.some((one) => conflicts(one, waiting)));
+  return place < 0 ? locks.queue.length : place;
 }
 
 /** Follows the graph from a request: a new cycle must lead through it. */

@@ -7,6 +7,7 @@ import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { clientProgram } from '../lib/transactions/client.ts';
 import { withIncarnations } from '../lib/transactions/incarnations.ts';
 import { storeName } from '../lib/transactions/message.ts';
+import { checkChoice, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { twoPhaseLockingShapes } from './shapes.ts';
@@ -41,10 +42,14 @@ export function twoPhaseLocking(options: TwoPhaseLockingOptions): Protocol<AnyPr
   const { clients, attemptsMax, isolation = 'serializable', deadlocks = 'detection' } = options;
   if (clients.some((client) => /\d$/.test(client) || client === storeName))
     throw new RangeError(`${clients.join(', ')}: one of them cannot be the name of a session`);
+  checkPositive({ attemptsMax });
+  checkChoice('isolation', isolation, ['serializable', 'read committed']);
+  checkChoice('deadlocks', deadlocks, ['detection', 'wound-wait']);
   const numbersAtOnce = blockOf(options.numbersAtOnce);
+  const idleTicks = idleTicksOf(options.idleTicks);
   const client = clientProgram({ attemptsMax, numbersAtOnce });
   const store = withIncarnations(
-    storeProgram(clients, { isolation, deadlocks, idleTicks: idleTicksOf(options.idleTicks) }),
+    storeProgram(clients, { isolation, deadlocks, idleTicks }),
     options.checksIncarnation ?? true,
   );
   const protocol: Protocol<AnyProgram> = {
@@ -56,7 +61,7 @@ export function twoPhaseLocking(options: TwoPhaseLockingOptions): Protocol<AnyPr
   const checked = inPieces(validated(protocol, twoPhaseLockingShapes(clients)));
   return withOptions(
     checked,
-    { ...options, isolation, deadlocks, numbersAtOnce },
+    { ...options, isolation, deadlocks, numbersAtOnce, idleTicks },
     {
       fixed: ['numbersAtOnce', 'isolation', 'deadlocks'],
       changeable: ['clients', 'attemptsMax', 'idleTicks', 'checksIncarnation'],

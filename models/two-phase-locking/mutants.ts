@@ -78,12 +78,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Courtois, Heymans and Parnas 1971: the first readers-writers problem',
     harm: 'While readers keep arriving, a writer never gets its lock.',
     code: [
-      patch(
-        locks,
-        'requestsBefore',
-        'const isFirst = upgrades(locks, request);',
-        "const isFirst = (place < 0 && request.mode === 'read') || upgrades(locks, request);",
-      ),
+      patch(locks, 'requestsBefore', 'place < 0 ?', "place < 0 ? request.mode === 'read' ? 0 :"),
     ],
     spec: brokenSpec('MCTwoPhaseLockingBrokenStarvation.cfg', 'WaitEndsProp'),
   },

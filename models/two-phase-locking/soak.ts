@@ -46,7 +46,10 @@ export const soak = defineSoak<Setting & { readonly deadlocks: DeadlockHandling 
   ],
   recoversFrom: [lateCopies, 'all down', 'network outage'],
   runs: 7,
-  stress: { build: (options) => withSetup(twoPhaseLocking(options), replayedSetting) },
+  stress: {
+    extended: true,
+    build: (options) => withSetup(twoPhaseLocking(options), replayedSetting),
+  },
   bounds: {
     ...bounds,
     starvationTicks: ({ deadlocks }) =>

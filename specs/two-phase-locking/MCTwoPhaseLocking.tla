@@ -25,6 +25,9 @@ CycleAmongWriters(r) ==
 ReadersFirst(r) ==
   IF r.mode = "read" \/ Upgrades(r) THEN <<r>> \o queue ELSE Append(queue, r)
 
+\* An upgrade passes all requests, even a scan that does not wait for it.
+UpgradesFirst(r) == IF Upgrades(r) THEN <<r>> \o queue ELSE Append(queue, r)
+
 \* Only the first unblocked request is granted.
 GrantedFirstOnly(t) ==
   LET Is(i) == queue[i].tx # t /\ WaitsFor(queue, queue[i]) \subseteq {t}

@@ -83,9 +83,15 @@ Holders(r) ==
 Conflict(r, s) == r.keys \cap s.keys # {} /\ "write" \in {r.mode, s.mode}
 
 \* An upgrade: the transaction has read the key, and now wants to write it.
-\* It goes first, since all others would wait for its read lock anyway.
 Upgrades(r) == r.mode = "write" /\ r.keys \subseteq shared[r.tx]
-Queued(r) == IF Upgrades(r) THEN <<r>> \o queue ELSE Append(queue, r)
+
+\* It goes before the first request that waits for its transaction anyway.  If
+\* it passed all requests, a stream of upgrades could starve a scan.
+Queued(r) ==
+  LET places == {i \in DOMAIN queue : Upgrades(r) /\ r.tx \in Holders(queue[i])}
+                  \cup {Len(queue) + 1}
+      i == CHOOSE j \in places : \A k \in places : j <= k
+  IN  SubSeq(queue, 1, i - 1) \o <<r>> \o SubSeq(queue, i, Len(queue))
 
 \* Requests are granted in FIFO order, so that a stream of readers cannot starve
 \* a writer.

@@ -59,7 +59,7 @@ const lengthBytes = 2;
 const checksumBytes = 4;
 
 export function capacityOf(size: number): number {
-  return size - lengthBytes - checksumBytes;
+  return Math.min(size - lengthBytes - checksumBytes, 256 ** lengthBytes - 1);
 }
 
 /** `empty`: nothing was ever written here. `torn`: the block is incomplete or damaged. */

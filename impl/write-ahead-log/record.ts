@@ -5,7 +5,7 @@
 import { decode, encode } from '../lib/codec/cbor.ts';
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import type { Bytes } from '../protocol.ts';
-import { fromNumber, sealed, toNumber, unsealed } from './bytes.ts';
+import { type Block, capacityOf, crc32c, fromNumber, sealed, toNumber, unsealed } from './bytes.ts';
 import type { Lsn } from './log.ts';
 
 export type Page = string;
@@ -108,14 +108,28 @@ export interface Control {
 export function encodeControl({ start, ended, pageCount }: Control): Bytes {
   // Maps are in the order of their keys, so equal files have equal bytes.
   const content = encode([start, ...[...ended].flat(), ...(pageCount ? [pageCount] : [])]);
+  if (content.length > capacityOf(Infinity)) return longForm(content);
   return fromNumber(content.length, 2) + sealed(content, content.length + 6);
+}
+
+/** For more sessions than a block holds: the length 0, the real length, the content and its checksum. */
+function longForm(content: Bytes): Bytes {
+  return (
+    fromNumber(0, 2) + fromNumber(content.length, 4) + content + fromNumber(crc32c(content), 4)
+  );
+}
+
+function controlContent(bytes: Bytes): Block {
+  const length = toNumber(bytes.slice(0, 2));
+  if (length > 0) return unsealed(bytes.slice(2, length + 8), length + 6);
+  const content = bytes.slice(6, 6 + toNumber(bytes.slice(2, 6)));
+  return content !== '' && bytes.startsWith(longForm(content)) ? { content } : 'torn';
 }
 
 /** Returns undefined if there is no control file, and `torn` if it is corrupt. It never throws. */
 export function decodeControl(bytes: Bytes | undefined): Control | 'torn' | undefined {
   if (bytes === undefined) return undefined;
-  const size = toNumber(bytes.slice(0, 2)) + 6;
-  const block = unsealed(bytes.slice(2, 2 + size), size);
+  const block = controlContent(bytes);
   if (typeof block === 'string') return 'torn';
   const [start, ...sessions] = decode(block.content) as [Lsn, ...(string | number)[]];
   const count = sessions.length % 2 === 1 ? { pageCount: sessions.pop() as number } : {};

@@ -17,7 +17,7 @@ import {
   logSynced,
   pageSynced,
 } from './durability.ts';
-import { logSync, segmentSync } from './log.ts';
+import { capacity, logSync, segmentSync } from './log.ts';
 import type { Message, WalEffect } from './message.ts';
 import { type Page, sessionOf, type Tx, type Value } from './record.ts';
 import { formatted, restart, segmentSynced } from './recovery.ts';
@@ -44,8 +44,8 @@ const ticks = { sync: 2, undo: 1, flush: 12, checkpoint: 20 } as const;
 
 export function storeProgram(
   options: StoreOptions,
-  clients: readonly NodeId[],
 ): Program<Store, Message, never, never, StoreInput, WalEffect> {
+  const { clients } = options;
   const idle = (store: Store) => progressOf(store, clients);
   const timed = (before: Store, step: ProgramStep | undefined, fired?: string) =>
     step && {
@@ -160,10 +160,12 @@ function retime(
 ): readonly WalEffect[] {
   const was = due(options, before).filter((timer) => timer !== fired);
   const is = due(options, after);
+  // Every update of a page cancels its timer, so a hot page would not be flushed until the log is full.
+  const isHalfFull = 2 * after.log.entries.length > capacity(options.log);
   const isBehind = loggedPages(after.log).length > backlogMax;
   const sets = is
     .filter((timer) => !was.includes(timer))
-    .map((timer) => setTimer(timer, ticksOf(timer, isBehind)));
+    .map((timer) => setTimer(timer, ticksOf(timer, isBehind || isHalfFull)));
   return [...sets, ...was.filter((timer) => !is.includes(timer)).map(cancelTimer)];
 }
 

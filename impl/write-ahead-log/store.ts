@@ -7,7 +7,15 @@
 import { toUtf8 } from '../lib/codec/utf8.ts';
 import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
 import type { FileName, StorageEffect } from '../protocol.ts';
-import { capacity, isFull, type Log, type LogOptions, type Lsn, lastLsn } from './log.ts';
+import {
+  capacity,
+  isFull,
+  type Log,
+  type LogOptions,
+  type Lsn,
+  lastLsn,
+  recordBytesMax,
+} from './log.ts';
 import {
   type Control,
   encodeImage,
@@ -23,6 +31,8 @@ import {
 export interface StoreOptions {
   readonly log: LogOptions<LogRecord>;
   readonly pages: readonly Page[];
+  /** The sessions of remote clients. All others are embedded. */
+  readonly clients: readonly string[];
   /** The position of each page in `pages`, and so in the file. */
   readonly pageIndex: ReadonlyMap<Page, number>;
   readonly pageBytes: number;
@@ -147,13 +157,21 @@ export function pageWrite({ pageIndex, pageBytes }: StoreOptions, page: Page, im
   return { kind: 'write', file: pageFile, offset, bytes } satisfies StorageEffect;
 }
 
-/** The reason why this put can never succeed, or undefined. */
+/** The reason why this put cannot succeed, or undefined. */
 export function refusal(
-  { pageIndex, valueBytesMax }: StoreOptions,
-  page: Page,
-  value: Value,
+  { pageIndex, valueBytesMax, log: ring }: StoreOptions,
+  { mem, log }: Store,
+  { tx, page, value }: { readonly tx: Tx; readonly page: Page; readonly value: Value },
 ): string | undefined {
   if (!pageIndex.has(page)) return `there is no page ${page}`;
   const isTooLong = value !== null && toUtf8(value).length > valueBytesMax;
-  return isTooLong ? `a value has at most ${valueBytesMax} bytes` : undefined;
+  if (isTooLong) return `a value has at most ${valueBytesMax} bytes`;
+  // That limit allows only for the names of the clients at the time of each write.
+  const before = mem.get(page)?.value ?? null;
+  const records: readonly LogRecord[] = [
+    { type: 'update', tx, page, before, after: value },
+    { type: 'undo', tx, page, after: before, undoes: lastLsn(log) + 1 },
+  ];
+  const fits = records.every((record) => ring.encode(record).length <= recordBytesMax(ring));
+  return fits ? undefined : 'the name of the transaction and the values do not fit into a frame';
 }

@@ -42,7 +42,8 @@ export function update(
   if (phase !== undefined && phase !== 'active') return undefined;
   if (hasCommitted(store, tx)) return undefined;
   const before = store.mem.get(page)?.value;
-  if (before === undefined || refusal(options, page, value) !== undefined) return undefined;
+  if (before === undefined || refusal(options, store, { tx, page, value }) !== undefined)
+    return undefined;
   // The value may be the old one and still needs a record: the page is locked by it.
   const isOwn = toUndo(store, tx).some(([, done]) => done.page === page);
   if (isOwn && before === value) return undefined;

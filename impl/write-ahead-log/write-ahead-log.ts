@@ -6,6 +6,7 @@ import { blockOf } from '../lib/client/request-numbers.ts';
 import { toUtf8 } from '../lib/codec/utf8.ts';
 import { idleTicksOf } from '../lib/idle-timeout.ts';
 import { withOptions } from '../lib/option-classes.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
@@ -45,9 +46,10 @@ export function writeAheadLog(wal: WalOptions): Protocol<WalProgram> {
   const options = storeOptions(wal);
   if (pages.length === 0) throw new RangeError('a store without pages');
   // A transaction on all pages must fit, together with its rollback (canEnd).
-  if (capacity(options.log) <= 2 * pages.length) throw new RangeError('too few frames');
-  if (options.valueBytesMax < 1) throw new RangeError('no value fits into a frame');
-  const store = storeProgram(options, clients);
+  if (capacity(options.log) <= 2 * pages.length)
+    throw new RangeError('too few frames: segments * segmentFrames must exceed twice the pages');
+  if (options.valueBytesMax < 1) throw new RangeError('no value fits into a frame of blockBytes');
+  const store = storeProgram(options);
   const client = clientProgram(storeName, blockOf(wal.numbersAtOnce));
   const protocol: Protocol<WalProgram> = {
     name: 'write-ahead-log',
@@ -58,7 +60,12 @@ export function writeAheadLog(wal: WalOptions): Protocol<WalProgram> {
   const checked = validated(protocol, writeAheadLogShapes(storeName, clients));
   return withOptions(
     checked,
-    { ...wal, blockBytes: options.pageBytes, numbersAtOnce: blockOf(wal.numbersAtOnce) },
+    {
+      ...wal,
+      blockBytes: options.pageBytes,
+      idleTicks: options.idleTicks,
+      numbersAtOnce: blockOf(wal.numbersAtOnce),
+    },
     {
       fixed: ['pages', 'segments', 'segmentFrames', 'blockBytes', 'numbersAtOnce'],
       changeable: ['clients', 'lsnMax', 'idleTicks'],
@@ -69,6 +76,7 @@ export function writeAheadLog(wal: WalOptions): Protocol<WalProgram> {
 export function storeOptions(wal: WalOptions): StoreOptions {
   const { blockBytes = 512, segments, segmentFrames, pages } = wal;
   const { lsnMax = Number.POSITIVE_INFINITY } = wal;
+  checkPositive({ blockBytes, segments, segmentFrames, lsnMax });
   const log = {
     frameBytes: blockBytes,
     segments,
@@ -79,6 +87,7 @@ export function storeOptions(wal: WalOptions): StoreOptions {
   return {
     log,
     pages,
+    clients: wal.clients,
     pageIndex: new Map(pages.map((page, index) => [page, index] as const).reverse()),
     pageBytes: blockBytes,
     valueBytesMax: valueBytesMax(wal, blockBytes),
@@ -98,7 +107,7 @@ function valueBytesMax({ clients, pages }: WalOptions, blockBytes: number): numb
     const update = { type: 'update', tx, page, before: value, after: value } as const;
     return encodeRecord(update).length <= recordBytesMax({ frameBytes: blockBytes });
   };
-  let bytes = blockBytes >> 1;
+  let bytes = recordBytesMax({ frameBytes: blockBytes }) >> 1;
   while (bytes > 0 && !fits(bytes)) bytes--;
   return bytes;
 }

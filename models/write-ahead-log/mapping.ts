@@ -50,6 +50,7 @@ import {
   toUndo,
 } from '../../impl/write-ahead-log/store.ts';
 import { type StoreInput, storeName } from '../../impl/write-ahead-log/store-program.ts';
+import { cached } from '../lib/cached.ts';
 import { optionsOf, settingOf } from './scopes.ts';
 
 export const mapping = defineMapping({
@@ -223,15 +224,12 @@ interface Held {
 }
 type AbstractDisk = ReadonlyMap<Place, Held>;
 
-const disks = new WeakMap<StoreOptions, WeakMap<Disk, AbstractDisk>>();
+const decoderOf = cached((options: StoreOptions) =>
+  cached((disk: Disk) => decodedDisk(options, disk)),
+);
 
 function diskOf(world: World, disk: Disk): AbstractDisk {
-  const options = optionsOf(world);
-  const decoded = disks.get(options) ?? new WeakMap<Disk, AbstractDisk>();
-  disks.set(options, decoded);
-  const known = decoded.get(disk) ?? decodedDisk(options, disk);
-  decoded.set(disk, known);
-  return known;
+  return decoderOf(optionsOf(world))(disk);
 }
 
 function decodedDisk(options: StoreOptions, disk: Disk): AbstractDisk {

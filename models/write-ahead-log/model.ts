@@ -41,6 +41,12 @@ const configs = [
   }),
 ] as const;
 
+const exhaustive = {
+  options: { network: 'set', sectorBytes },
+  workload: owner,
+  worldsMax: 200_000,
+} as const;
+
 export const model = defineModel({
   name: 'write-ahead-log',
   topic: 'Transactions',
@@ -81,38 +87,32 @@ export const model = defineModel({
     settings,
   },
   refine: {
+    ...exhaustive,
     config: 'MCWriteAheadLogRefine.cfg',
     protocol: refined,
-    options: { network: 'set', sectorBytes },
-    workload: owner,
     faults: ['crash', 'torn write'],
     crashesMax: 1,
     diskFaultsMax: 1,
     survivors: 'all',
-    worldsMax: 200_000,
   },
   refineAlso: [
     // Two transactions, and nothing fails.
     {
+      ...exhaustive,
       config: 'MCWriteAheadLogRefinePair.cfg',
       protocol: refinedPair,
-      options: { network: 'set', sectorBytes },
-      workload: owner,
       faults: [],
       crashesMax: 0,
-      worldsMax: 200_000,
     },
     // Both together, and a sync that fails.
     {
+      ...exhaustive,
       config: 'MCWriteAheadLogRefineLarge.cfg',
       protocol: refinedPair,
-      options: { network: 'set', sectorBytes },
-      workload: owner,
       faults: ['crash', 'torn write', 'failed sync'],
       crashesMax: 1,
       diskFaultsMax: 1,
       survivors: 'all',
-      worldsMax: 200_000,
     },
   ],
   run,

@@ -66,9 +66,10 @@ describe('decoding inverts encoding', () => {
     const image = { value: content, lsn: number };
     expect(decodeImage(encodeImage(image, 64), 64)).toEqual(image);
   });
+  const session = fc.oneof(fc.string(), fc.constant('x'.repeat(2 ** 16)));
   const control: fc.Arbitrary<Control> = fc.record({
     start: lsn.map((number) => number + 1),
-    ended: fc.array(fc.tuple(fc.string(), fc.nat(99))).map(sortedMap),
+    ended: fc.array(fc.tuple(session, fc.nat(99))).map(sortedMap),
   });
   test.prop([control, fc.nat(9)], { seed: 1 })(
     'control files, followed by stale bytes',

@@ -47,7 +47,7 @@ export function calmCart(options: CartOptions): Protocol<ReplicaProgram | Client
   );
   return withOptions(
     checked,
-    { ...options, updatesMax },
+    { ...options, ...numbers },
     {
       fixed: ['replicas', 'updatesMax'],
       changeable: ['clients', 'retryTicks', 'gossipTicks', 'gossipMax'],

@@ -13,6 +13,7 @@ import { linkAbstractionsShapes } from './shapes.ts';
 export function linkAbstractions(setting: Setting, keys: Keys): Protocol<AuthenticatedProgram> {
   const [first, longest] = setting.timeoutTicks;
   checkPositive({ window: setting.window, 'timeoutTicks[0]': first, 'timeoutTicks[1]': longest });
+  if (longest < first) throw new RangeError('timeoutTicks[1] must be at least timeoutTicks[0]');
   const program = authenticatedLink(perfectLink(setting), keys);
   const { nodes } = setting;
   const checked = validated(

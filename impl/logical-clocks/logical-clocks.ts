@@ -40,7 +40,7 @@ export function logicalClocks(options: LogicalClocksOptions): Protocol<LockProgr
   );
   return withOptions(
     checked,
-    { ...options, processes: processes.toSorted() },
+    { ...options, reorderMax, processes: processes.toSorted() },
     {
       fixed: ['processes', 'driftMax'],
       changeable: ['waitingMax', 'reorderMax'],

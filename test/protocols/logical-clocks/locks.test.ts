@@ -32,10 +32,7 @@ test('any text may be the name of a lock, and a lock without requests takes no m
   const locks = ['', ' ', 'retry', 'constructor', '__proto__', 'Schloß\n'];
   const stage = new PlainStage(createWorld(logicalClocks(setting), { strict: true }), mapping);
   for (const act of [acquire, release]) {
-    for (const lock of locks) {
-      stage.take(act('alice', lock));
-      stage.settle();
-    }
+    for (const lock of locks) stage.play(act('alice', lock)).settle();
     const known = [...processIn(stage.world, 'bob').queue.keys()];
     expect(known).toEqual(act === acquire ? [...locks].sort() : []);
   }

@@ -100,7 +100,7 @@ export const soak = defineSoak({
   runs: 6,
   ticks: 300,
   settleTicks: 400,
-  stress: { build: blobStore },
+  stress: { extended: true, build: blobStore },
   bounds: {
     starvationTicks: operationTicks,
     failoverTicks: managerTicks,

@@ -1,0 +1,13 @@
+/** The usual networks and faults of exhaustive scopes. */
+export const reliable = {
+  options: { network: 'set' },
+  faults: [],
+  crashesMax: 0,
+  worldsMax: 60_000,
+} as const;
+
+export const crashing = {
+  ...reliable,
+  faults: ['crash', 'crash in the middle of a step'],
+  crashesMax: 1,
+} as const;

@@ -17,6 +17,9 @@ export interface OptionSources {
 /** A longer value is replaced by its hash, unless it is a growing list. */
 const valueLengthMax = 512;
 
+const hashOf = (text: string): string =>
+  `sha256:${createHash('sha256').update(text).digest('hex')}`;
+
 /** If a program stores or sends times in ticks, the clock's options are fixed too. */
 export function fixedOptionsOf(sources: OptionSources): FixedOptions {
   const { protocol, tickMillis = 10, wallOriginMillis = 0 } = sources;
@@ -28,7 +31,7 @@ export function fixedOptionsOf(sources: OptionSources): FixedOptions {
     entries.map(([name, value]) => {
       const text = JSON.stringify(value ?? null, canonical);
       if (text.length <= valueLengthMax || growing.includes(name)) return [name, JSON.parse(text)];
-      return [name, `sha256:${createHash('sha256').update(text).digest('hex')}`];
+      return [name, hashOf(text)];
     }),
   );
 }
@@ -69,6 +72,14 @@ export function optionChanges(
   const known = new Map(Object.entries(theirs));
   const changes = Object.entries(ours).flatMap(([name, value]) => {
     const other = known.get(name);
+    // A long list was recorded as its hash before it was declared growing.
+    if (
+      typeof other === 'string' &&
+      growing.includes(name) &&
+      Array.isArray(value) &&
+      value.some((_, last) => hashOf(JSON.stringify(value.slice(0, last + 1))) === other)
+    )
+      return [];
     const mayGrow = growing.includes(name) && Array.isArray(value) && Array.isArray(other);
     const start = JSON.stringify(mayGrow ? value.slice(0, other.length) : value);
     if (other === undefined || JSON.stringify(other) === start) return [];

@@ -130,6 +130,14 @@ test('peers with other fixed options refuse each other by name, until the new on
   await soon(() => expect(b.node.state).toEqual(['late']));
 });
 
+test('a long list that was recorded as fixed may grow', () => {
+  const spares = ['x'.repeat(600)];
+  const protocol = withOptions(keeper, { spares }, { fixed: ['spares'], changeable: [] });
+  const fits = (ours: string[]) =>
+    !optionChanges(fixedOptionsOf({ protocol }), { spares: ours }, ['spares']);
+  expect([spares, [...spares, 'y'], ['y', ...spares]].map(fits)).toEqual([true, true, false]);
+});
+
 /** What `lockstep run` of version 0.2.0 records in users' folders. Add a new protocol, but never change a value. */
 const recorded: Record<string, Record<string, unknown>> = JSON.parse(
   readFileSync(join(import.meta.dirname, 'data-folders', 'recorded', 'fixed-options.json'), 'utf8'),

@@ -2,6 +2,7 @@
 
 import { protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BreakerProgram, breakerProgram } from './breaker.ts';
@@ -13,12 +14,13 @@ import { circuitBreakerShapes } from './shapes.ts';
 
 export type CircuitBreakerProgram = BreakerProgram | ServiceProgram | ClientProgram;
 
-/** Throws RangeError for invalid limits. */
+/** Throws RangeError for invalid options. */
 export function circuitBreaker(
   setting: Setting,
   clients: readonly NodeId[],
 ): Protocol<CircuitBreakerProgram> {
-  const { breaker, service, limits } = setting;
+  const { breaker, service, limits, slowTicks, coolDownTicks, patienceTicks = Infinity } = setting;
+  checkPositive({ slowTicks, coolDownTicks, patienceTicks });
   const programs = new Map<NodeId, CircuitBreakerProgram>([
     ...clients.map((client) => [client, clientProgram(setting)] as const),
     [breaker, breakerProgram(setting, noCircuits(limits))],

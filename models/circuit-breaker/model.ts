@@ -2,6 +2,7 @@
 import { defineModel, type Event, type NodeId, usualFaults } from 'lockstep/model';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
 import { brokenConfigs } from '../lib/broken-configs.ts';
+import { reliable } from '../lib/refine-faults.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateResults } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -21,12 +22,7 @@ function smallest(clients: readonly NodeId[], shards: readonly string[]) {
   return clusterOf({ clients, shards, limits, slowTicks: 20, coolDownTicks: 50 });
 }
 
-const refined = {
-  options: { network: 'set', link },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 100_000,
-} as const;
+const refined = { ...reliable, options: { network: 'set', link }, worldsMax: 100_000 } as const;
 
 /** In the first scope of refine, a failed shard never recovers. */
 const isFailure = (event: Event) =>

@@ -46,7 +46,7 @@ export const soak = defineSoak({
   runs: 7,
   condition: true,
   finalReads: ({ client }) => shards.map((shard) => ({ shard, body: `${client} ${shard}` })),
-  stress: { build: (options) => clusterOf({ ...options, clients, shards }) },
+  stress: { extended: true, build: (options) => clusterOf({ ...options, clients, shards }) },
   bounds: {
     // A last call opens the circuit, and after the cool-down the caller reaches a circuit that admits it.
     recoveryTicks: slowTicks + coolDownTicks + (shards.length + 1) * callTicks,

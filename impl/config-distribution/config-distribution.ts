@@ -33,6 +33,6 @@ export function configDistribution(options: DistributionOptions): Protocol {
   } satisfies Shapes);
   return withOptions(checked, settings, {
     fixed: ['mode', 'snapshotBytes', 'control', 'stores'],
-    changeable: ['proxies', 'entriesMax', 'uploadTicks', 'pollTicks'],
+    changeable: ['proxies', 'entriesMax', 'deltasMax', 'uploadTicks', 'pollTicks'],
   });
 }

@@ -2,6 +2,8 @@
 import { checkPositive } from '../lib/validation/options.ts';
 import { textBytesMax } from '../lib/validation/shape.ts';
 import type { NodeId } from '../protocol.ts';
+import { noConfig } from './config.ts';
+import { encodeSnapshot } from './snapshot.ts';
 
 export interface DistributionOptions {
   readonly control: NodeId;
@@ -18,6 +20,8 @@ export interface DistributionOptions {
   readonly snapshotBytes?: number;
   /** The number of entries that a proxy has room for. The control plane does not know it. Default: 200. */
   readonly entriesMax?: number;
+  /** The deltas that a proxy buffers behind a gap. It should exceed the changes of one upload period. Default: 100. */
+  readonly deltasMax?: number;
   /** The time between two uploads; default 40. */
   readonly uploadTicks?: number;
   /** The time between two polls of one proxy; default 50. */
@@ -30,6 +34,7 @@ const defaults = {
   mode: 'snapshots',
   snapshotBytes: 4_096,
   entriesMax: 200,
+  deltasMax: 100,
   uploadTicks: 40,
   pollTicks: 50,
 } satisfies Partial<DistributionOptions>;
@@ -37,8 +42,17 @@ const defaults = {
 /** Throws RangeError if an option is out of range. */
 export function distributionSettings(options: DistributionOptions): DistributionSettings {
   const settings = { ...defaults, ...options };
-  const { stores, snapshotBytes, entriesMax, uploadTicks, pollTicks } = settings;
-  checkPositive({ stores: stores.length, snapshotBytes, entriesMax, uploadTicks, pollTicks });
+  const { stores, snapshotBytes, deltasMax, entriesMax, uploadTicks, pollTicks } = settings;
+  checkPositive({
+    stores: stores.length,
+    snapshotBytes,
+    deltasMax,
+    entriesMax,
+    uploadTicks,
+    pollTicks,
+  });
+  if (encodeSnapshot(noConfig, Math.min(snapshotBytes, textBytesMax)) === undefined)
+    throw new RangeError('snapshotBytes is too small even for an empty configuration');
   if (snapshotBytes > textBytesMax)
     throw new RangeError(`snapshotBytes must be at most ${textBytesMax}`);
   return settings;

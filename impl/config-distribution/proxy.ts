@@ -2,7 +2,10 @@
  * A node of the data plane. It answers from its last known good configuration, which it keeps on disk. Neither a read nor a
  * restart needs any other node: that is static stability.
  */
+
+import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { complete, persist, send, setTimer } from '../lib/effects.ts';
+import { andThen, forEachItem } from '../lib/steps.ts';
 import type { Effect, NodeId, Program, Step } from '../protocol.ts';
 import { type Config, isUsable, nextConfig, noConfig } from './config.ts';
 import type { Delta, Get, Read, ReadOutput, Snapshot } from './message.ts';
@@ -15,6 +18,8 @@ export interface ProxyState {
   readonly applied: Config;
   /** The latest version received, even if it was rejected. The next delta builds on it. */
   readonly seen: Config;
+  /** The deltas behind a gap, by version. A snapshot lags, so under steady changes only these let the proxy catch up. */
+  readonly buffered: ReadonlyMap<number, Delta>;
   /** The index of the store to poll next. Polling them in turn needs no failure detector. */
   readonly nextStore: number;
 }
@@ -31,9 +36,12 @@ export function proxyProgram(
     start: (self, records) => restart(settings, self, records),
     timeout: (state) => poll(settings, state),
     receive: (state, message) =>
-      message.type === 'Delta'
-        ? receiveDelta(settings, state, message)
-        : receiveSnapshot(settings, state, message),
+      andThen(
+        message.type === 'Delta'
+          ? (receiveDelta(settings, state, message) ?? buffer(settings, state, message))
+          : receiveSnapshot(settings, state, message),
+        (next) => applyBuffered(settings, next),
+      ),
     call: read,
     compacted: (_self, records) => records.slice(-1),
   };
@@ -46,15 +54,23 @@ export function proxyProgram(
  * @spec Schedule!Restart
  */
 export function restart(
-  { proxies, stores, pollTicks }: DistributionSettings,
+  { proxies, stores, pollTicks, entriesMax }: DistributionSettings,
   self: NodeId,
   records: readonly Config[],
 ): ProxyStep {
   const lastKnownGood = records.at(-1) ?? noConfig;
+  // `entriesMax` may have been lowered since it was applied.
+  const applied = isUsable(lastKnownGood, entriesMax) ? lastKnownGood : noConfig;
   const rank = proxies.indexOf(self);
   const offset = Math.floor((rank * pollTicks) / proxies.length);
   return {
-    state: { self, applied: lastKnownGood, seen: lastKnownGood, nextStore: rank % stores.length },
+    state: {
+      self,
+      applied,
+      seen: lastKnownGood,
+      buffered: new Map(),
+      nextStore: rank % stores.length,
+    },
     effects: [setTimer(pollTimer, offset + 1)],
   };
 }
@@ -99,6 +115,30 @@ export function receiveDelta(
 ): ProxyStep | undefined {
   if (version !== state.seen.version + 1) return undefined;
   return adopt(settings, state, nextConfig(state.seen, changes));
+}
+
+/** A full buffer drops its oldest delta, which a snapshot covers soonest. */
+function buffer(
+  { deltasMax }: DistributionSettings,
+  state: ProxyState,
+  delta: Delta,
+): ProxyStep | undefined {
+  if (delta.version <= state.seen.version) return undefined;
+  const all = withEntry(state.buffered, delta.version, delta);
+  const [oldest = 0] = all.keys();
+  return {
+    state: { ...state, buffered: all.size > deltasMax ? without(all, oldest) : all },
+    effects: [],
+  };
+}
+
+function applyBuffered(settings: DistributionSettings, state: ProxyState): ProxyStep {
+  const first: ProxyStep = { state, effects: [] };
+  return forEachItem(first, state.buffered.values(), (current, delta) => {
+    if (delta.version > current.seen.version + 1) return undefined;
+    const rest = { ...current, buffered: without(current.buffered, delta.version) };
+    return receiveDelta(settings, rest, delta) ?? { state: rest, effects: [] };
+  });
 }
 
 /** Applies a configuration, or rejects it. The check comes first, because a bad one on disk would survive every restart. */

@@ -87,7 +87,7 @@ const sentIn = ({ network }: World) => network.everSent as readonly Message[];
 export const isIntact = (file: string, world: World): boolean =>
   uploadsOf(sentIn(world), world).has(file);
 
-function snapshotOf({ version, file }: StoredObject, world: World): unknown {
+function snapshotOf({ version, file }: StoredObject, world: World) {
   const intact = uploadsOf(sentIn(world), world).get(file);
   return intact ?? { version, config: configOf(nothing.entries, world), size: 0, intact: false };
 }
@@ -160,14 +160,22 @@ function delivered(context: MappingContext, message: Message): MappedOf<typeof s
   const { node, after } = context;
   // The node crashed before its first effect.
   if (context.effects.length === 0 && stateOf(after, node) === undefined) return stutter;
+  const deltasAfter = ({ version }: Pick<Config, 'version'>) => {
+    const last = stateOf<ProxyState>(after, node)?.seen ?? recordsOf<Config>(after, node).at(-1);
+    const versions = [...(stateOf<ProxyState>(context.before, node)?.buffered.keys() ?? [])];
+    const applied = versions.filter((one) => version < one && one <= (last?.version ?? 0));
+    return applied.map((one) => ['ReceiveDelta', node, one] as const);
+  };
   switch (message.type) {
     case 'Put':
       return ['Put', node, uploadOf(message, after)];
     case 'Get':
       return ['Serve', node, message.source];
-    case 'Snapshot':
-      return ['ReceiveSnapshot', node, responseOf(message, after)];
+    case 'Snapshot': {
+      const response = responseOf(message, after);
+      return [['ReceiveSnapshot', node, response], ...deltasAfter(response.snapshot)];
+    }
     case 'Delta':
-      return ['ReceiveDelta', node, message.version];
+      return [['ReceiveDelta', node, message.version], ...deltasAfter(message)];
   }
 }

@@ -5,6 +5,7 @@ import type { ControlPlane } from '../../impl/config-distribution/control-plane.
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
 import { brokenConfigs } from '../lib/broken-configs.ts';
+import { reliable } from '../lib/refine-faults.ts';
 import { effectiveConfigs } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -23,9 +24,7 @@ function refined(name: string, changes: Partial<Cluster>) {
   return {
     config: `MCConfigDistribution${name}.cfg`,
     protocol: protocolFor({ ...replayed, ...small, snapshotBytes: 64, ...changes }),
-    options: { network: 'set' },
-    faults: [],
-    crashesMax: 0,
+    ...reliable,
     worldsMax: 50_000,
   } as const;
 }
@@ -50,6 +49,7 @@ export const model = defineModel({
     "Magerramov, Avoiding overload in distributed systems by putting the smaller service in control, Amazon Builders' Library",
     "Weiss and Furr, Static stability using Availability Zones, Amazon Builders' Library",
   ],
+  revisions: [{ change: 'a proxy buffers the deltas behind a gap' }],
   recorded,
   configs: [
     'MCConfigDistribution.cfg',

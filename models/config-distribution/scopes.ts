@@ -13,7 +13,7 @@ import type { DistributionSettings } from '../../impl/config-distribution/option
 import type { Store } from '../../impl/config-distribution/store.ts';
 import { oneOf, validator, variants } from '../../impl/lib/validation/shape.ts';
 
-export interface Cluster extends DistributionSettings {
+export interface Cluster extends Omit<DistributionSettings, 'deltasMax'> {
   /** The keys of the workload: `k1`, `k2` and `k3` in the specification. */
   readonly keys: readonly string[];
 }
@@ -58,7 +58,7 @@ const validCorruption = validator(
 
 /** The protocol, with stores whose file can be corrupted. */
 export function protocolFor(cluster: Cluster): Protocol {
-  const plain = configDistribution(cluster);
+  const plain = configDistribution({ deltasMax: cluster.entriesMax, ...cluster });
   const store: ReturnType<Protocol['program']> = {
     ...plain.program(cluster.stores[0] as string),
     input({ stored }: Store, { damage }: Corrupt) {

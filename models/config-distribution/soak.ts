@@ -56,6 +56,7 @@ export const soak = defineSoak({
   runs: 8,
   ticks: 150,
   stress: {
+    extended: true,
     build: (options, { keys }) => protocolFor({ ...options, keys }),
     keptOptions: { entriesMax: 'it decides which versions are bad' },
   },

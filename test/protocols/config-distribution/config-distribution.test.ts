@@ -2,10 +2,8 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { work } from '../../../harness/conformance/model/moves.ts';
-import { type Event, type Move, timer } from '../../../harness/model-api.ts';
-import { createWorld } from '../../../harness/simulation/start.ts';
-import type { RecordedOperation, World } from '../../../harness/simulation/world.ts';
+import type { Event, Move, RecordedOperation, World } from '../../../harness/model-api.ts';
+import { createWorld, lose, timer, work } from '../../../harness/model-api.ts';
 import { nextConfig, noConfig } from '../../../impl/config-distribution/config.ts';
 import { configDistribution } from '../../../impl/config-distribution/config-distribution.ts';
 import { writeSnapshot } from '../../../impl/config-distribution/control-plane.ts';
@@ -90,6 +88,18 @@ test('reads are not linearizable: a later read at another proxy may be older', (
     { output: { values: ['a'] } },
   ]);
   expect(effectiveConfigs(replayed).judge({ world, steps: [] })).toEqual({ verdict: 'ok' });
+});
+
+test('the deltas behind a gap are applied once a snapshot has closed it', () => {
+  const gap = [publish(['x', 'a']), ...lose('Delta p1'), timer('control', 'upload')];
+  const moves = [...gap, publish(['y', 'b']), deliverAll, timer('p1', 'poll'), deliverAll];
+  expect(run('deltas', moves).nodes.get('p1')?.state).toMatchObject({ applied: { version: 2 } });
+});
+
+test('a proxy that restarts with less room does not serve a configuration that exceeds it', () => {
+  const config = { version: 1, entries: new Map(Object.entries({ x: 'a', y: 'b' })) };
+  const proxy = configDistribution({ ...nodes, entriesMax: 1 }).program('p1');
+  expect(proxy.start('p1', [config], new Map()).state.applied).toEqual(noConfig);
 });
 
 const ok = (output: unknown): Outcome => ({ type: 'ok', output });

@@ -16,7 +16,7 @@ export type RingProgram = RingServiceProgram | ServerProgram | ClientProgram;
 export interface ConsistentHashingOptions {
   /** The node that decides on the membership. */
   readonly service: NodeId;
-  /** All nodes that may ever be on the ring. */
+  /** The nodes that may be on the ring. A restart of all nodes may append further ones, if `first` stays. */
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
   /** The initial members; default: all servers. */
@@ -41,7 +41,7 @@ export function consistentHashing(options: ConsistentHashingOptions): Protocol<R
   if (!first.every((node) => servers.includes(node)))
     throw new RangeError('only servers can be on the ring');
   const members = [...new Set(first)];
-  if (members.length < copies) throw new RangeError('there must be a node for each copy');
+  if (members.length < copies) throw new RangeError('copies must not exceed the first members');
   const setting: Setting = {
     service,
     servers,
@@ -71,6 +71,7 @@ export function consistentHashing(options: ConsistentHashingOptions): Protocol<R
     {
       fixed: ['service', 'servers', 'first', 'placesEach', 'copies'],
       changeable: ['clients', 'batch'],
+      growing: ['servers'],
     },
   );
 }

@@ -16,7 +16,7 @@ export interface View {
 export interface Setting {
   /** The node that decides on views. */
   readonly service: NodeId;
-  /** All nodes that may ever join. */
+  /** The nodes that may join. */
   readonly servers: readonly NodeId[];
   readonly ring: readonly Place[];
   /** The replication factor. */

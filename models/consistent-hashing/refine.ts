@@ -10,24 +10,13 @@ import {
 } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
 import type { ServerRecord } from '../../impl/consistent-hashing/message.ts';
+import { crashing, reliable } from '../lib/refine-faults.ts';
 import { service, serviceOf, x } from './projection.ts';
 import { join, leave, put } from './workload.ts';
 
 const common = { service, clients: ['alice'], placesEach: 8 };
 const pair = { ...common, servers: ['s1', 's2'] };
 const old = ['s2', 's3', 's4'];
-
-const reliable = {
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 60_000,
-} as const;
-const crashing = {
-  ...reliable,
-  faults: ['crash', 'crash in the middle of a step'],
-  crashesMax: 1,
-} as const;
 
 /** These servers start with a value of x. */
 function loaded(protocol: Protocol, ...servers: readonly string[]): Protocol {

@@ -86,7 +86,7 @@ export const soak = defineSoak<Setting>({
       needsNetwork: true,
     }),
   ],
-  stress: { build: consistentHashing },
+  stress: { extended: true, build: consistentHashing },
   bounds: {
     starvationTicks: waitTicks,
     failoverTicks: waitTicks + retryTicks,

@@ -1,6 +1,6 @@
 /** The configuration of name resolution, its defaults and its validation. Durations are in seconds. */
 import { blockOf } from '../lib/client/request-numbers.ts';
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import type { NodeId } from '../protocol.ts';
 import { recordsMax } from './message.ts';
 
@@ -16,7 +16,7 @@ export interface Setting {
   readonly negativeTtl: number;
   /** How long after its TTL a record may be served if no server answers. */
   readonly staleMax: number;
-  /** The timeout of one query. */
+  /** The timeout of one query. It counts from the start of the second in which the query was sent, so 1 may leave no time. */
   readonly timeout: number;
   /** How often a lookup goes through all servers of a zone. */
   readonly triesMax: number;
@@ -69,7 +69,11 @@ export function settingOf({ patience = 2, ...options }: Options): Setting {
   const { capacity, refresh, retry, expire, batchMax, queriesMax } = setting;
   if (!Number.isSafeInteger(capacity) || capacity < 1)
     throw new RangeError('capacity must be a whole number, and at least 1');
+  const { timeout, triesMax, secondTicks, questionsMax, refreshesMax, ttl, negativeTtl, staleMax } =
+    setting;
   checkPositive({ refresh, retry, expire, batchMax, queriesMax });
+  checkPositive({ timeout, triesMax, secondTicks, questionsMax, refreshesMax });
+  checkNonNegative({ ttl, negativeTtl, staleMax });
   if (!zones.has('')) throw new RangeError('the root, a zone with an empty name, needs a server');
   for (const [zone, servers] of zones) {
     if (servers.length < 1 || servers.length > recordsMax)

@@ -70,7 +70,10 @@ export function answer<State extends Authoritative>(
   let name: string | undefined = query.name;
   while (name !== undefined && records.length < recordsMax) {
     const found = recordsFor(state, questionFor(name, query));
-    records.push(...found);
+    // A resolver would cache a part of an NS set as the whole (RFC 2181, section 5).
+    if (records.length + found.length > recordsMax) break;
+    // A new TTL changes no serial, so a secondary's copy may still have the old one.
+    records.push(...found.map((record) => recordOf(state.setting, record, record.serial)));
     name = found[0]?.content.type === 'alias' ? found[0].content.value : undefined;
   }
   const glue = records.flatMap((record) => glueFor(state.setting, record));

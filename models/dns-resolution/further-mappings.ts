@@ -22,6 +22,7 @@ import type { Secondary } from '../../impl/dns-resolution/secondary.ts';
 import { emptyZone, type ZoneData } from '../../impl/dns-resolution/zone.ts';
 import { cached } from '../lib/cached.ts';
 import { foldSent } from '../lib/fold-sent.ts';
+import { recoveredState } from '../lib/recovered-state.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { followed, resolverOf, stateOf, typedName } from './setup.ts';
 
@@ -194,10 +195,7 @@ const responseIn = foldSent<readonly string[], Message>(['A', 'NXDOMAIN'], (last
   return [message.recordType ?? 'A', record === undefined ? 'lame' : resultOf(record.content)];
 });
 
-function primaryIn(world: World): Primary {
-  const program = world.protocol.program('ns');
-  return stateOf(world, 'ns') ?? program.start('ns', changesAt(world), new Map()).state;
-}
+const primaryIn = (world: World): Primary => recoveredState(world, 'ns');
 
 export const typesMapping = defineSignature({
   module: 'RecordTypes',

@@ -9,6 +9,7 @@ import {
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
 import { mapPrograms, withStoppedClocks } from '../lib/clocks.ts';
+import { reliable } from '../lib/refine-faults.ts';
 import { cycleOf, fanOut, withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { transferMapping } from './further-mappings.ts';
@@ -129,10 +130,8 @@ function finite(setting: Setting): Protocol {
 export const refine: RefineScopeDefinition = {
   config: 'MCDnsResolutionRefine.cfg',
   protocol: finite(retrying),
-  options: { network: 'set' },
+  ...reliable,
   workload: each(resolve('alice'), publish(address('new')), publish(none)),
-  faults: [],
-  crashesMax: 0,
   worldsMax: 60_000,
 };
 

@@ -151,7 +151,7 @@ export const soak = defineSoak({
         ['root', 'ns', 'shop'].every((node) => serialAt(view, node) === serialAt(view, `${node}2`)),
     },
   ],
-  stress: { build: (options) => withPoison(dnsResolution(options)) },
+  stress: { extended: true, build: (options) => withPoison(dnsResolution(options)) },
   bounds: {
     // The lookup in progress may fail after one more timeout. The next one succeeds.
     recoveryTicks: timeout * secondTicks + 2 * lookupTicks,

@@ -64,10 +64,12 @@ Refresh ==
 \* A request may be duplicated.
 IsAsked == waiting
 
+\* The primary may send a smaller batch.
 Transfer ==
+    \E size \in {n \in 1..(Len(log) + 1) : n <= BatchMax} :
     LET missing == Latest((staged.serial + 1)..Len(log))
         first == {one \in missing :
-                    Cardinality({m \in missing : m <= one}) <= BatchMax}
+                    Cardinality({m \in missing : m <= one}) <= size}
         serial == IF first = missing THEN Len(log)
                   ELSE CHOOSE one \in first : \A m \in first : m <= one
     IN /\ IsAsked

@@ -1,7 +1,6 @@
 /** The clients' condition detects answers that are too old. */
 import { expect, test } from 'vitest';
-import { played, timer, work } from '../../../harness/conformance/model/moves.ts';
-import { createWorld } from '../../../harness/simulation/start.ts';
+import { createWorld, played, timer, work } from '../../../harness/model-api.ts';
 import { dnsResolution } from '../../../impl/dns-resolution/dns-resolution.ts';
 import { boundedStaleness } from '../../../models/dns-resolution/bounded-staleness.ts';
 import { address, publish, resolve } from '../../../models/dns-resolution/workload.ts';

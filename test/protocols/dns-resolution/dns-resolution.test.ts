@@ -2,14 +2,13 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { played, work } from '../../../harness/conformance/model/moves.ts';
-import { createWorld } from '../../../harness/simulation/start.ts';
-import type { World } from '../../../harness/simulation/world.ts';
+import { createWorld, played, type World, work } from '../../../harness/model-api.ts';
+import { type AuthorityProgram } from '../../../impl/dns-resolution/authority.ts';
 import { emptyCache, store } from '../../../impl/dns-resolution/cache.ts';
 import { dnsResolution } from '../../../impl/dns-resolution/dns-resolution.ts';
 import { isWithin } from '../../../impl/dns-resolution/message.ts';
 import { withFailure } from '../../../impl/dns-resolution/name-servers.ts';
-import { address, publish, resolve } from '../../../models/dns-resolution/workload.ts';
+import { address, alias, publish, resolve } from '../../../models/dns-resolution/workload.ts';
 import { expectRefusedOptions } from '../refused-options.ts';
 
 const options = {
@@ -104,4 +103,13 @@ test('a full cache evicts the entry that was stored first', () => {
   const entry = { record: { name: '', content: address(''), ttl: 1, serial: 0 }, until: 1 };
   const { entries } = [...'acbad'].reduce((all, key) => store(all, [key, entry], 3), emptyCache);
   expect([...entries.keys()].sort().join('')).toBe('abd');
+});
+
+test('an answer has the current TTL, and no part of an NS set', () => {
+  const zones = new Map(Object.entries({ '': ['ns'], x: [...'abcdefgh'] }));
+  const server = dnsResolution({ ...options, zones }).program('ns') as AuthorityProgram;
+  const { state } = server.start('ns', [{ name: 'y', content: alias('x') }], new Map());
+  const query = { type: 'Question', source: '', dest: 'ns', name: 'y', id: '', port: '' } as const;
+  const step = server.receive({ ...state, setting: { ...state.setting, ttl: 1 } }, query);
+  expect(step?.effects).toMatchObject([{ message: { records: [{ name: 'y', ttl: 1 }] } }]);
 });

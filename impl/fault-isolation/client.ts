@@ -18,7 +18,7 @@ export function clientProgram(
   firstRouter: NodeId,
   { routers, shardSize, attemptsMax, retryTicks }: Config,
 ): RetryingClient<Client, Message, Answer> {
-  return retryingClient<Client, Message, Answer>({
+  const program = retryingClient<Client, Message, Answer>({
     initial: { router: firstRouter },
     attemptsMax,
     retryTicks,
@@ -42,4 +42,14 @@ export function clientProgram(
       reason: 'no answer',
     }),
   });
+  if (attemptsMax > shardSize) return program;
+  // No request lasts until a failover, so the next one must try another router.
+  return {
+    ...program,
+    timeout(client, timer) {
+      const isLast = client.retries + 1 >= attemptsMax;
+      const router = isLast ? nextServer(routers, client.router) : client.router;
+      return program.timeout({ ...client, router }, timer);
+    },
+  };
 }

@@ -32,6 +32,7 @@ export function faultIsolation(options: Nodes & Partial<Limits>): Protocol {
   );
   return withOptions(checked, config, {
     fixed: ['shardSize', 'overlapMax', 'controller', 'cells'],
+    growing: ['cells'],
     changeable: [
       'clients',
       'routers',

@@ -64,9 +64,11 @@ export function configOf(options: Nodes & Partial<Limits>): Config {
     throw new RangeError('overlapMax must be a whole number from 0 to shardSize');
   for (const { store, workers } of cells) {
     if (workers.length < shardSize)
-      throw new RangeError(`cell ${store} has fewer workers than a shard`);
+      throw new RangeError(`cell ${store} has fewer workers than a shard of shardSize`);
     if (combinations(workers.length, shardSize) > combinationsMax)
-      throw new RangeError(`cell ${store} has more than ${combinationsMax} possible shards`);
+      throw new RangeError(
+        `cell ${store} has more than ${combinationsMax} possible shards of shardSize`,
+      );
   }
   const names = [
     controller,

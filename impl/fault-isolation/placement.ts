@@ -15,6 +15,8 @@ export interface Place {
   readonly tenant: string;
   readonly cell?: NodeId;
   readonly seed?: number;
+  /** The epoch that the tenant is to get, 1 for a new one. With it, a repeated or late command moves no tenant. */
+  readonly epoch?: number;
 }
 
 /** Takes a worker out of service, and puts another one of its cell that is not in service in its place. */
@@ -50,6 +52,7 @@ export function place(directory: Directory, input: Place, config: Config): Decis
   const { tenant } = input;
   if (directory.moves.has(tenant)) return undefined;
   const { cell: from, epoch } = valueAt(directory.routes, tenant) ?? { cell: null, epoch: 0 };
+  if (input.epoch !== undefined && input.epoch !== epoch + 1) return undefined;
   const load = (cell: NodeId): number => poolOf(directory, cell).shards.size;
   const cells = input.cell === undefined ? [...directory.pools.keys()] : [input.cell];
   for (const to of cells

@@ -20,7 +20,7 @@ export function isolationShapes({ controller, cells }: Nodes): Shapes {
       [
         [controller],
         variants<Place | Replace>({
-          place: { tenant: name, cell, seed: optional(integer()) },
+          place: { tenant: name, cell, seed: optional(integer()), epoch: optional(integer(1)) },
           replace: { worker, spare: worker },
         }),
       ],

@@ -7,8 +7,9 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Route } from '../../impl/fault-isolation/message.ts';
+import { cached } from '../lib/cached.ts';
 import { cellOf, cellsOf, clusterOf, isRouter, isStore, routersOf } from './cluster.ts';
-import { contentOf, directoryIn, oncePerWorld, replicasIn, routesIn, trafficIn } from './views.ts';
+import { contentOf, directoryIn, replicasIn, routesIn, trafficIn } from './views.ts';
 
 const spec = defineSignature({
   module: 'Cells',
@@ -36,7 +37,7 @@ const routeOf = (route: Route | undefined) => ({
   epoch: route?.epoch ?? 0,
 });
 
-const abstraction = oncePerWorld((world: World) => {
+const abstraction = cached((world: World) => {
   const cluster = clusterOf(world);
   const { tenants } = cluster;
   const { routes, moves } = directoryIn(world);

@@ -41,6 +41,7 @@ export const model = defineModel({
     "MacCárthaigh, Workload isolation using shuffle-sharding, Amazon Builders' Library, 2019",
     'AWS, Reducing the Scope of Impact with Cell-Based Architecture, 2023',
   ],
+  revisions: [{ change: 'a client with few attempts changes its router' }],
   recorded,
   configs: [
     'MCCells.cfg',

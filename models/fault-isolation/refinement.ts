@@ -10,6 +10,7 @@ import {
 } from 'lockstep/model';
 import { byRendezvous } from '../../impl/lib/hash/placements.ts';
 import { withStoppedClocks } from '../lib/clocks.ts';
+import { reliable } from '../lib/refine-faults.ts';
 import { type Cluster, cellsOf, clusterOf, fixed, isWorker, protocolFor } from './cluster.ts';
 import { shardingMapping } from './sharding-mapping.ts';
 import { contentOf, directoryIn, routesIn } from './views.ts';
@@ -74,9 +75,7 @@ function scope(config: string, cluster: Cluster, { lost, ignored = [] }: Reducti
   return {
     config,
     protocol: withStoppedClocks({ ...whole, program }),
-    options: { network: 'set' } as const,
-    faults: [],
-    crashesMax: 0,
+    ...reliable,
     worldsMax: 8_000,
   };
 }

@@ -6,8 +6,9 @@ import {
   type MappingContext,
   type World,
 } from 'lockstep/model';
+import { cached } from '../lib/cached.ts';
 import { cellOf, clusterOf, isWorker, workersOf } from './cluster.ts';
-import { directoryIn, oncePerWorld, trafficIn } from './views.ts';
+import { directoryIn, trafficIn } from './views.ts';
 
 const spec = defineSignature({
   module: 'ShuffleSharding',
@@ -74,7 +75,7 @@ function routingActions(old: State, now: State): readonly Action[] {
 }
 
 export function shardingMapping(cell: string): Mapping {
-  const abstraction = oncePerWorld((world) => stateOf(world, cell));
+  const abstraction = cached((world: World) => stateOf(world, cell));
   const isOwn = (node: string): boolean => isWorker(node) && cellOf(node) === cell;
   const rule = ({ node, event, effects, before, after }: MappingContext): readonly Action[] => {
     const [old, now] = [abstraction(before), abstraction(after)];

@@ -126,7 +126,10 @@ export const soak = defineSoak({
   recoversFrom: ['network outage'],
   runs: 8,
   ticks: phaseTicks,
-  stress: { build: (options, setting) => withSetup(faultIsolation(options), clusterFor(setting)) },
+  stress: {
+    extended: true,
+    build: (options, setting) => withSetup(faultIsolation(options), clusterFor(setting)),
+  },
   bounds: {
     starvationTicks,
     failoverTicks,

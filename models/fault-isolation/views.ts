@@ -7,21 +7,14 @@ import type { Message, Route } from '../../impl/fault-isolation/message.ts';
 import type { Replica, Store } from '../../impl/fault-isolation/replica.ts';
 import type { Router } from '../../impl/fault-isolation/router.ts';
 import { foldSent } from '../lib/fold-sent.ts';
-
-function restarted<State>({ nodes, protocol }: World, node: string): State {
-  return protocol.program(node).start(node, nodes.get(node)?.records ?? [], new Map()).state;
-}
-
-/** For a node that is down, the state with which it will restart. */
-const stateOf = <State>(world: World, node: string): State =>
-  (world.nodes.get(node)?.state as State | undefined) ?? restarted(world, node);
+import { recoveredState } from '../lib/recovered-state.ts';
 
 export const directoryIn = (world: World): Directory =>
-  stateOf<Controller>(world, 'controller').directory;
+  recoveredState<Controller>(world, 'controller').directory;
 export const routesIn = (world: World, router: string): Feed<Route> =>
-  stateOf<Router>(world, router).routes;
+  recoveredState<Router>(world, router).routes;
 export const replicasIn = (world: World, cell: string): ReadonlyMap<string, Replica> =>
-  stateOf<Store>(world, cell).replicas;
+  recoveredState<Store>(world, cell).replicas;
 
 /** A feed's values, without tombstones. */
 export function contentOf<T>({ changes }: Feed<T>): ReadonlyMap<string, T> {
@@ -53,11 +46,3 @@ export const trafficIn = foldSent<Traffic, Message>(
     return { ...traffic, executed: [...traffic.executed, { tenant, worker: message.source }] };
   },
 );
-
-export function oncePerWorld<T>(compute: (world: World) => T): (world: World) => T {
-  const known = new WeakMap<World, T>();
-  return (world) => {
-    if (!known.has(world)) known.set(world, compute(world));
-    return known.get(world) as T;
-  };
-}

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { played, work } from '../../../harness/conformance/model/moves.ts';
-import { nodeNames } from '../../../harness/model-api.ts';
+import { nodeNames, timer, tryInput } from '../../../harness/model-api.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
@@ -17,6 +17,7 @@ import { faultIsolation } from '../../../impl/fault-isolation/fault-isolation.ts
 import { drawShard } from '../../../impl/fault-isolation/shuffle-shard.ts';
 import { fixed, protocolFor } from '../../../models/fault-isolation/cluster.ts';
 import { get, place, poison } from '../../../models/fault-isolation/workload.ts';
+import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 
 function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
   if (size === 0) return [[]];
@@ -173,13 +174,15 @@ test.each([
   [{ shardSize: 8, cells: [{ ...cell, workers: nodeNames('w', 40) }] }, 'possible shards'],
   [{ capacity: 0 }, 'capacity must be a whole number'],
 ])('the options %# are refused', (options, message) => {
-  expect(() =>
-    faultIsolation({
-      controller: 'controller',
-      routers: ['r1'],
-      cells: [cell],
-      clients: ['alice'],
-      ...options,
-    }),
-  ).toThrow(message);
+  const nodes = { controller: 'controller', routers: ['r1'], cells: [cell], clients: ['alice'] };
+  expect(() => faultIsolation({ ...nodes, ...options })).toThrow(message);
+});
+
+test('a repeated onboarding moves no tenant, and a client with one attempt changes its router', () => {
+  const protocol = protocolFor({ ...fixed, attemptsMax: 1 });
+  const onboard = tryInput('controller', { type: 'place', tenant: 'shop', epoch: 1 });
+  const moves = [onboard, work(...protocol.nodes), get('alice', 'shop'), timer('alice', 'retry')];
+  const { world } = playedOrThrow(createWorld(protocol), moves);
+  expect(onboard(world)).toEqual([]);
+  expect(world.nodes.get('alice')?.state).toMatchObject({ router: 'r2' });
 });

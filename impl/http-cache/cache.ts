@@ -49,9 +49,7 @@ export function receive(
   const { request, askers, old } = open;
   const response = given.status === 304 && old ? freshened(old.response, given) : given;
   const closed = close(state, id);
-  const next = isSafe(request)
-    ? storeResponse(closed, open, response)
-    : invalidate(closed, request.uri);
+  const next = isSafe(request) ? update(closed, open, response) : invalidate(closed, request.uri);
   const [first, ...others] = askers;
   const reply = first ? [answer(state.self, first, response)] : [];
   const step = { state: next, effects: [cancelTimeout(id), ...reply] };
@@ -66,6 +64,20 @@ function close(state: Cache, id: string): Cache {
   return { ...state, open: without(state.open, id) };
 }
 
+/** A response that must not be stored still shows that the page which it revalidates is outdated (RFC 9111, section 4.3.3). */
+function update(state: Cache, open: Open, response: Response): Cache {
+  const { request, old } = open;
+  const stored = select(state.pages, request);
+  if (stored === undefined) return storeResponse(state, open, response);
+  // 429 Too Many Requests says nothing about the page.
+  if (response.status === 429) return storeError(state, open, response);
+  // One user's credentials withdraw no page from the others.
+  const isWithdrawn =
+    stored.born === old?.born &&
+    !mayStore({ ...request, fields: [] }, response, state.setting.isShared);
+  return isWithdrawn ? withoutPage(state, request.uri) : storeResponse(state, open, response);
+}
+
 /** The response may have been generated as early as the request was sent, so its age counts from then (RFC 9111, section 4.2.3). */
 function storeResponse(state: Cache, { request, at, good }: Open, response: Response): Cache {
   const { isShared, capacity } = state.setting;
@@ -75,7 +87,7 @@ function storeResponse(state: Cache, { request, at, good }: Open, response: Resp
   return withResponse(state, stored, capacity);
 }
 
-/** A 5xx response is stored only with a lifetime of its own, and never replaces a page that may still be served. */
+/** An error is stored only with a lifetime of its own, and never replaces a page that may still be served. */
 function storeError(state: Cache, open: Open, response: Response): Cache {
   const old = select(state.pages, open.request);
   if (old !== undefined && isUsable(state, old)) return state;

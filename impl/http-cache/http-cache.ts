@@ -3,6 +3,7 @@
 import { setTimer } from '../lib/effects.ts';
 import { type FallbackClock, withFallbackClock } from '../lib/fallback-clock.ts';
 import { withOptions } from '../lib/option-classes.ts';
+import { checkNonNegative } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type CacheProgram, cacheProgram, tickCache } from './cache.ts';
@@ -50,6 +51,10 @@ export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram>
   for (const [name, value] of Object.entries({ capacity, timeoutTicks }))
     if (!Number.isSafeInteger(value) || value < 1)
       throw new RangeError(`${name} must be a whole number, and at least 1`);
+  checkNonNegative({
+    'secondsMax.origin': secondsMax.origin,
+    'secondsMax.caches': secondsMax.caches,
+  });
   const setting = { capacity, answersHead, waitTicks: timeoutTicks, secondsMax: secondsMax.caches };
   const ofOrigin = originProgram(site, secondsMax.origin, datesPages);
   const ofProxy = cacheOf({ ...setting, upstream: origin, isShared: true });
@@ -75,7 +80,7 @@ export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram>
   const checked = validated(protocol, httpCacheShapes(options));
   return withOptions(
     checked,
-    { ...options, proxy },
+    { ...options, proxy, timeoutTicks },
     {
       fixed: ['origin', 'proxy'],
       changeable: [

@@ -10,6 +10,7 @@ import { sha256 } from '../lib/hash/sha256.ts';
 import { type Fields, fieldOf } from '../lib/http-fields/fields.ts';
 import { formatDate } from '../lib/http-fields/http-date.ts';
 import { andThen } from '../lib/steps.ts';
+import { checkNonNegative } from '../lib/validation/options.ts';
 import { asText } from '../lib/validation/shape.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
@@ -141,6 +142,7 @@ export function originProgram(
   secondsMax: number,
   datesPages = false,
 ): OriginProgram {
+  for (const { date } of site) checkNonNegative({ 'the date of a page of site': date });
   return {
     start(self, records) {
       const empty: Origin = { self, pages: new Map(), date: 0, secondsMax, datesPages };

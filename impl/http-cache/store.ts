@@ -75,7 +75,8 @@ export function withoutOldest<State extends Store>(store: State): State {
   return uri === undefined ? store : withoutPage(store, uri);
 }
 
-/** A stored response after a 304: the new fields, and the old content (RFC 9111, section 4.3.4). */
+/** A stored response after a 304: the new fields, and the old content (RFC 9111, section 4.3.4). Its age starts again. */
 export function freshened(old: Response, { fields }: Response): Response {
-  return { ...old, fields: withFields(old.fields, fields) };
+  const kept = old.fields.filter(([name]) => name.toLowerCase() !== 'age');
+  return { ...old, fields: withFields(kept, fields) };
 }

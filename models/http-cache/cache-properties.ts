@@ -17,6 +17,7 @@ import {
   normalized,
   updated,
   viewOf,
+  withoutNames,
 } from './reference.ts';
 
 export const { received, sent } = messageReaders<Message>();
@@ -64,8 +65,9 @@ const endedIn = cached((step: Step): Ended | undefined => {
   const open = id === undefined ? undefined : step.before.open.get(id);
   if (open === undefined) return undefined;
   const given = forwardable(message?.response ?? { status: 504, fields: [], body: '' });
-  const isValidated = given.status === 304 && open.old !== undefined;
-  const response = isValidated ? updated(open.old.response, given.fields) : given;
+  const old = given.status === 304 && open.old?.response;
+  const ageless = old && { ...old, fields: withoutNames(old.fields, ['age']) };
+  const response = ageless ? updated(ageless, given.fields) : given;
   return { open, response, hasFailed: given.status >= 500 };
 });
 

@@ -168,7 +168,8 @@ function closed(
   const ownEffects = open.askers.length > 0 ? 2 : 1;
   // The cache crashed before it replied.
   if (effects.length < ownEffects) return [];
-  return [end(q), ...actionsOf(effects.slice(ownEffects)), ...joinedIn(context)];
+  const withdrawn = evicted({ ...context, after: uninterrupted(context) });
+  return [end(q), ...withdrawn, ...actionsOf(effects.slice(ownEffects)), ...joinedIn(context)];
 }
 
 /** The requests that the step has collapsed. */

@@ -67,7 +67,10 @@ export const model = defineModel({
     'Nottingham, RFC 5861: HTTP Cache-Control Extensions for Stale Content, 2010',
   ],
   files: { sources: ['../../impl/lib/http-fields/fields.ts'] },
-  revisions: [{ change: 'a cache reads the clock, and has no timer `second`' }],
+  revisions: [
+    { change: 'a cache reads the clock, and has no timer `second`' },
+    { change: 'a revalidation resets Age, and may remove its page' },
+  ],
   recorded,
   configs: [
     'MCHttpCache.cfg',

@@ -127,7 +127,7 @@ export const soak = defineSoak({
   ticks: timeoutTicks,
   runs: 5,
   condition: ownPages,
-  stress: { build: (options) => withGateway(build(options)) },
+  stress: { extended: true, build: (options) => withGateway(build(options)) },
   bounds: {
     // The open call fails, and the next one may join a request that was lost.
     recoveryTicks: failedTicks + thinkTicksMax + timeoutTicks + callTicks,

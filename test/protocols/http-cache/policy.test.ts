@@ -3,10 +3,13 @@
 import fc from 'fast-check';
 import CachePolicy from 'http-cache-semantics';
 import { describe, expect, test } from 'vitest';
+import { receive } from '../../../impl/http-cache/cache.ts';
+import { type Cache } from '../../../impl/http-cache/cache-state.ts';
 import { httpCache } from '../../../impl/http-cache/http-cache.ts';
 import type { Request, Response } from '../../../impl/http-cache/message.ts';
 import { matches, mayStore, policyOf, varyOf } from '../../../impl/http-cache/policy.ts';
 import { requestedPart } from '../../../impl/http-cache/range.ts';
+import { forward } from '../../../impl/http-cache/serve.ts';
 import { emptyStore, withResponse } from '../../../impl/http-cache/store.ts';
 import {
   directivesOf,
@@ -242,4 +245,17 @@ test('a full store evicts the page that came first, even if it was renewed since
   expect(kept('b', 'a', 'c')).toEqual(['a', 'c']);
   expect(kept('b', 'a', 'b', 'c')).toEqual(['a', 'c']);
   expect(kept('b', 'a', 'c', 'b')).toEqual(['b', 'c']);
+});
+
+test('a revalidation with no-store removes the page, unless it is a 429', () => {
+  const program = httpCache({ origin: 'o', clients: ['c'], capacity: 1 }).program('c');
+  const fetched = (cache: Cache, response: Response): Cache => {
+    const { state } = forward(cache, { node: 'c', id: '', request: get() });
+    const header = { type: 'Response', source: 'o', dest: 'c', id: `0.${state.asked}` } as const;
+    return receive(state, { ...header, response })?.state as Cache;
+  };
+  const empty = program.start('c', [], new Map()).state as Cache;
+  const cache = fetched(empty, control('stale-if-error=9'));
+  expect(fetched(cache, control('no-store')).pages.size).toBe(0);
+  expect(fetched(cache, { ...ok(), status: 429 }).pages).toBe(cache.pages);
 });

@@ -8,6 +8,7 @@ import {
 } from 'lockstep/model';
 import type { Database } from '../../impl/lease-cache/database.ts';
 import type { LogRecord, Message, MessageOf } from '../../impl/lease-cache/message.ts';
+import { recoveredState } from '../lib/recovered-state.ts';
 import { positionOf, writesOf } from './mapping.ts';
 import { database } from './nodes.ts';
 
@@ -55,11 +56,7 @@ function isOfDaemon(message: Message): message is MessageOf<'Invalidate' | 'Inva
 }
 
 /** While the database is down: its state after a restart. */
-export function databaseOf({ nodes, protocol }: World): Database {
-  const { state, records = [] } = nodes.get(database) ?? {};
-  return (state ??
-    protocol.program(database).start(database, records, new Map()).state) as Database;
-}
+export const databaseOf = (world: World): Database => recoveredState(world, database);
 
 function actionsOf(
   { node, after, effects }: MappingContext,

@@ -1,6 +1,7 @@
 /** The mapping to specs/lease-cache/LeaseCache.tla. The code has many keys; the specification describes one. */
 import {
   defineSignature,
+  inferred,
   type MappedOf,
   type MappingContext,
   stutter,
@@ -51,7 +52,8 @@ export const mapping = spec.mapping({
 
   actions: {
     deliver: (context) => received(context, context.event.message as Message),
-    timer: lost,
+    timer: (context) =>
+      typesSent(context).includes('Lease') ? [['Expire'], ['Grant', inferred]] : lost(context),
     input: lost,
     crash: lost,
     // The specification has no client state, only the replies that clients get.

@@ -1,6 +1,7 @@
 /** A cache with leases: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, freeClients, usualFaults } from 'lockstep/model';
 import { brokenConfigs } from '../lib/broken-configs.ts';
+import { reliable } from '../lib/refine-faults.ts';
 import { daemonMapping } from './daemon-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -18,18 +19,14 @@ const pair = { cache, database, clients: ['alice', 'bob'], capacity: 1 };
 
 const trio = { cache, database, clients: ['alice', 'bob', 'carol'] };
 
-const refined = {
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 100_000,
-} as const;
+const refined = { ...reliable, worldsMax: 100_000 } as const;
 
 export const model = defineModel({
   name: 'lease-cache',
   topic: 'Caching',
   book: ['20.3'],
   sources: ['Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, sections 3.2.1 and 4.1'],
+  revisions: [{ change: 'an expired lease passes to a waiting reader' }],
   recorded,
   configs: [
     'MCLeaseCache.cfg',

@@ -33,7 +33,12 @@ const stepProperties: readonly StepProperty[] = [
   stepProperty<Cache>(
     'a lease is granted only for a key that has neither a value nor another lease',
     (step) => sent(step, 'Lease').length > 0,
-    (step) => sent(step, 'Lease').every(({ key }) => !step.before.entries.has(key)),
+    (step) =>
+      sent(step, 'Lease').every(
+        ({ key }) =>
+          !step.before.entries.has(key) ||
+          (step.event.type === 'timer' && step.event.timer === `lease ${key}`),
+      ),
   ),
   stepProperty<Cache>(
     'a value enters the cache exactly when a Fill has the token of the open lease',

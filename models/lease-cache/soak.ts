@@ -42,7 +42,7 @@ export const soak = defineSoak({
   recoversFrom: ['node down', 'one link cut', 'network outage', 'packet loss'],
   runs: 6,
   condition: true,
-  stress: { build: leaseCache },
+  stress: { extended: true, build: leaseCache },
   bounds: {
     starvationTicks: waitTicks,
     // A lease whose holder or whose messages are lost must expire first.

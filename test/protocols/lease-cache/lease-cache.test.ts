@@ -1,7 +1,7 @@
 /** The order of eviction, and the validation of the options. */
 
 import { expect, test } from 'vitest';
-import { call, createWorld, work } from '../../../harness/model-api.ts';
+import { call, createWorld, timer, work } from '../../../harness/model-api.ts';
 import { leaseCache } from '../../../impl/lease-cache/lease-cache.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { expectRefusedOptions } from '../refused-options.ts';
@@ -9,7 +9,7 @@ import { expectRefusedOptions } from '../refused-options.ts';
 const protocol = leaseCache({
   cache: 'cache',
   database: 'database',
-  clients: ['alice'],
+  clients: ['alice', 'bob'],
   capacity: 3,
 });
 
@@ -45,4 +45,11 @@ test('invalid options are refused', () => {
     ],
     [{ retryTicks: 1, leaseTicks: 1, daemonTicks: 1 }],
   );
+});
+
+test('an expired lease passes to a waiting reader, however soon its holder retries', () => {
+  const reads = protocol.clients.map((client) => call(client, { type: 'get', key: 'x' }));
+  const cutOff = [work('alice', 'bob', 'cache'), timer('cache', 'lease x')];
+  const moves = [...reads, ...cutOff, work('bob', 'cache', 'database')];
+  expect(playedOrThrow(createWorld(protocol), moves).world.history[1]?.outcome?.type).toBe('ok');
 });

@@ -19,7 +19,7 @@ export interface Instance extends ClientState<Operation> {
 export type InstanceProgram = RetryingClient<Instance, Message, Value>;
 
 export function instanceProgram({ x, y }: Setting): InstanceProgram {
-  return retryingClient<Instance, Message, Value>({
+  const client = retryingClient<Instance, Message, Value>({
     initial: { store: x },
     retryTicks: ticks.retry,
     request: ({ self: source, store: dest, number }, operation) => ({
@@ -37,4 +37,9 @@ export function instanceProgram({ x, y }: Setting): InstanceProgram {
         : undefined,
     unanswered: () => ({ type: 'info', reason: 'no answer in time' }),
   });
+  // A slow answer may arrive after a failover.
+  return {
+    ...client,
+    receive: (state, message) => client.receive({ ...state, store: message.source }, message),
+  };
 }

@@ -61,7 +61,7 @@ export function liveMigration(options: LiveMigrationOptions): Protocol<Migration
   const checked = inPieces(validated(protocol, liveMigrationShapes(options)));
   return withOptions(
     checked,
-    { ...options, first },
+    { ...options, first, batch, giveUpAfter, lagMax, compare },
     {
       fixed: ['x', 'y', 'migrator', 'first'],
       changeable: ['instances', 'batch', 'giveUpAfter', 'lagMax', 'compare'],

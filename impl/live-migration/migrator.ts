@@ -4,7 +4,7 @@
  */
 
 import { isCopyComplete } from '../lib/batch-copier.ts';
-import { persist, send, setTimer } from '../lib/effects.ts';
+import { optionalTimer, persist, send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import { type Message, type MigrationEffect, type Setting, ticks } from './message.ts';
 import { isClosed, type Phase, type PhaseName, phaseAfter, rulesOf } from './phase.ts';
@@ -15,9 +15,11 @@ export interface Migrator {
   readonly phase: Phase;
 }
 
-/** A command names the next phase, so repeating it has no effect. */
+/** A command names the next phase. */
 export interface Command {
   readonly to: PhaseName;
+  /** The number of the phase that it is to end. With it, a repeated or late command cannot restart a switch that was aborted. */
+  readonly after?: number;
   /** With `to: 'copy'`: overrides the option `compare` for this attempt. */
   readonly compare?: boolean;
 }
@@ -47,7 +49,7 @@ function decide(state: Migrator, name: PhaseName | undefined, compares = false):
 /** If the follower is unreachable, the store that has closed must reopen. */
 function startDeadline({ phase, setting }: Migrator): readonly MigrationEffect[] {
   if (!isClosed(phase)) return [];
-  return [setTimer('give up', setting.giveUpAfter)];
+  return optionalTimer('give up', setting.giveUpAfter);
 }
 
 /** Sends the phase to both stores periodically. The follower's reply resumes both streams after a loss. */
@@ -59,7 +61,8 @@ function announce({ self: source, setting, phase }: Migrator): readonly Migratio
 }
 
 /** An operator can abort copying, verifying and switching, but cannot declare them complete. */
-function command(state: Migrator, { to, compare }: Command): MigratorStep {
+function command(state: Migrator, { to, after, compare }: Command): MigratorStep {
+  if (after !== undefined && after !== state.phase.number) return undefined;
   const { onward, backward, copiesRows } = rulesOf(state.phase);
   if (to === backward) return back(state);
   if (to !== onward || copiesRows || isClosed(state.phase)) return undefined;

@@ -1,7 +1,16 @@
 /** The operations and inputs that live-migration accepts. */
 
 import { operationShapes, valueShape } from '../lib/key-value.ts';
-import { fields, flag, name, oneOf, optional, pair, variants } from '../lib/validation/shape.ts';
+import {
+  fields,
+  flag,
+  integer,
+  name,
+  oneOf,
+  optional,
+  pair,
+  variants,
+} from '../lib/validation/shape.ts';
 import { giveUp, type Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
 import type { Operation } from './message.ts';
@@ -34,7 +43,10 @@ export function liveMigrationShapes({
     operations: variants<Operation>({ get: operationShapes.get, put: operationShapes.put }),
     inputs: [
       [instances, giveUp],
-      [[migrator], fields<Command>({ to: phase, compare: optional(flag) })],
+      [
+        [migrator],
+        fields<Command>({ to: phase, after: optional(integer(1)), compare: optional(flag) }),
+      ],
       [[x, y], pair(name, valueShape)],
     ],
   } satisfies Shapes;

@@ -19,7 +19,7 @@ import { anything, backAndForth, calls, settled } from './workload.ts';
 const nodes = { ...servers, instances: ['i1', 'i2', 'i3'] };
 
 function status({ phase, mismatches }: Partial<Store>): string {
-  return `${phase?.name ?? ''}${mismatches ? `, ${mismatches} rows differed` : ''}`;
+  return `${phase ? `${phase.name}, phase ${phase.number}` : ''}${mismatches ? `, ${mismatches} rows differed` : ''}`;
 }
 
 export const model = defineModel({
@@ -30,7 +30,10 @@ export const model = defineModel({
     'Andreakis and Papapanagiotou, DBLog: A Watermark Based Change-Data-Capture Framework, 2020',
     'Shopify, Ghostferry: Technical Overview',
   ],
-  revisions: [{ change: 'the fixed scope compares fingerprints, and messages list keys in order' }],
+  revisions: [
+    { change: 'the fixed scope compares fingerprints, and messages list keys in order' },
+    { change: 'an instance asks the store that answered last' },
+  ],
   recorded,
   configs: [
     'MCOrderedMigration.cfg',

@@ -14,20 +14,9 @@ import {
 } from '../../impl/live-migration/live-migration.ts';
 import type { MigratorProgram } from '../../impl/live-migration/migrator.ts';
 import { type Phase, type PhaseName, rulesOf } from '../../impl/live-migration/phase.ts';
+import { crashing, reliable } from '../lib/refine-faults.ts';
 import { planOf, rowsOf, servers, storeOf } from './projection.ts';
 import { meddle, put } from './workload.ts';
-
-const reliable = {
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 60_000,
-} as const;
-const crashing = {
-  ...reliable,
-  faults: ['crash', 'crash in the middle of a step'],
-  crashesMax: 1,
-} as const;
 
 /** A service with at most this many phases. Its migrator has no timers: the network keeps every message, and no switch times out. */
 function bounded(phasesMax: number, options: Partial<LiveMigrationOptions>): Protocol {

@@ -128,7 +128,7 @@ export const soak = defineSoak({
       needsNetwork: true,
     }),
   ],
-  stress: { build: liveMigration },
+  stress: { extended: true, build: liveMigration },
   bounds: {
     starvationTicks: waitTicks,
     // A switch that the fault has interrupted ends, and the operator may begin the next.

@@ -1,10 +1,10 @@
 /** Options, older records, and any text as a key. */
 
 import { expect, test } from 'vitest';
-import { work } from '../../../harness/conformance/model/moves.ts';
-import { createWorld } from '../../../harness/simulation/start.ts';
+import { createWorld, timer, tryInput, work } from '../../../harness/model-api.ts';
 import { liveMigration } from '../../../impl/live-migration/live-migration.ts';
 import { firstPhase } from '../../../impl/live-migration/phase.ts';
+import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { mapping } from '../../../models/live-migration/mapping.ts';
 import { storeOf } from '../../../models/live-migration/projection.ts';
 import { get, goTo, put } from '../../../models/live-migration/workload.ts';
@@ -76,4 +76,12 @@ test('a store starts from older records, without acknowledgements or results of 
   ];
   const { state } = begin().world.protocol.program('x').start('x', records, new Map());
   expect([[...state.log.keys()], state.mismatches, state.isRepairing]).toEqual([[1, 2], 0, false]);
+});
+
+test('an instance keeps to a slow store, and a repeated command starts no second attempt', () => {
+  const copy = tryInput('migrator', { to: 'copy', after: 1 });
+  const moves = [get('i1'), timer('i1', 'retry'), work('i1', 'x'), copy, goTo('off'), copy];
+  const { world } = playedOrThrow(begin().world, moves);
+  expect(world.nodes.get('i1')?.state).toMatchObject({ store: 'x' });
+  expect(world.nodes.get('migrator')?.state).toMatchObject({ phase: { name: 'off' } });
 });

@@ -1,6 +1,6 @@
 /**
  * The load shedder's bounded queue, with priorities, a limit on queueing time and adaptive LIFO. One order decides everything: its
- * first request is admitted next, and its last is shed when the queue overflows. Time is counted in beats of a periodic timer.
+ * first request is admitted next, and its last is shed when the queue overflows. Time is counted in beats.
  */
 
 export interface Queued {

@@ -5,7 +5,7 @@
 
 import { type BlockTaken, lastNumber } from '../lib/client/request-numbers.ts';
 import { send } from '../lib/effects.ts';
-import type { NodeId, Program, Step } from '../protocol.ts';
+import type { NodeId, Program, Step, Time } from '../protocol.ts';
 import {
   type AdmissionQueue,
   advance,
@@ -28,6 +28,8 @@ import { type TimerRule, timersFor } from './timers.ts';
 export interface LoadShedder {
   readonly self: NodeId;
   readonly queue: AdmissionQueue<Job>;
+  /** The time up to which the beats of the queue have been counted. */
+  readonly countedAt: number;
   /** The credits for the first stage. */
   readonly credits: Credits;
 }
@@ -49,10 +51,18 @@ export function arrive(
   return dispatch(before, { ...before, queue }, { refused }, setting);
 }
 
-/** @spec LoadShedding!Tick */
-export function tick(before: LoadShedder, setting: Setting): ShedderStep {
-  const { queue, refused } = advance(before.queue, setting);
-  return dispatch(before, { ...before, queue }, { refused, fired: 'beat' }, setting);
+/** The timer of a busy process fires late, so it counts all beats that have passed.
+ *  @spec LoadShedding!Tick */
+export function tick(before: LoadShedder, setting: Setting, now = 0): ShedderStep {
+  const beats = Math.max(1, Math.floor((now - before.countedAt) / setting.beatTicks));
+  const countedAt = Math.min(now, before.countedAt + beats * setting.beatTicks);
+  let { queue } = before;
+  let refused: readonly Job[] = [];
+  for (let beat = 0; beat < beats && queue.waiting.length > 0; beat++) {
+    const next = advance(queue, setting);
+    [queue, refused] = [next.queue, refused.concat(next.refused)];
+  }
+  return dispatch(before, { ...before, queue, countedAt }, { refused, fired: 'beat' }, setting);
 }
 
 /** @spec LoadShedding!HandOn */
@@ -121,17 +131,18 @@ export function shedderProgram(setting: Setting): ShedderProgram {
   return {
     start(self, records) {
       const credits = renew(lastNumber(records));
-      const now = { self, queue: emptyQueue, credits };
+      const now = { self, queue: emptyQueue, countedAt: 0, credits };
       const timers = timersFor(timerRules(setting), { now });
       return { state: now, effects: [...hello(self, first, credits), ...timers] };
     },
-    receive(state, message) {
+    receive(before, message, { monotonic }: Time) {
+      const state = before.queue.waiting.length > 0 ? before : { ...before, countedAt: monotonic };
       if (message.type === 'Call') return arrive(state, message, setting);
       if (message.type !== 'Credit') return undefined;
       return dispatch(state, { ...state, credits: earn(state.credits, message) }, {}, setting);
     },
-    timeout(before, fired) {
-      if (fired === 'beat') return tick(before, setting);
+    timeout(before, fired, now: Time) {
+      if (fired === 'beat') return tick(before, setting, now.monotonic);
       const credits = renew(before.credits.life);
       const { state, effects } = dispatch(before, { ...before, credits }, { fired }, setting);
       return { state, effects: [...hello(before.self, first, credits), ...effects] };

@@ -1,7 +1,9 @@
 /** The protocol: clients, a load shedder, and the stages behind it. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { withFallbackClock } from '../lib/fallback-clock.ts';
 import { withOptions } from '../lib/option-classes.ts';
+import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -12,11 +14,13 @@ import { type StageProgram, stageProgram } from './stage.ts';
 
 export type OverloadProgram = ClientProgram | ShedderProgram | StageProgram;
 
+/** Throws RangeError, naming the option, if the options cannot work. */
 export function overloadControl(setting: Setting): Protocol<OverloadProgram> {
+  checkSetting(setting);
   const { clients, door, stages, ...limits } = setting;
   const programs = new Map<NodeId, OverloadProgram>([
     ...clients.map((client) => [client, clientProgram(setting)] as const),
-    [door, shedderProgram(setting)],
+    [door, withFallbackClock(shedderProgram(setting), { ticks: () => 0 })],
     ...stages.map(({ name, workTicks }, index) => {
       const [previous, next] = [stages[index - 1]?.name ?? door, stages[index + 1]?.name];
       const program = stageProgram({ ...limits, previous, next, workTicks });
@@ -24,7 +28,7 @@ export function overloadControl(setting: Setting): Protocol<OverloadProgram> {
     }),
   ]);
   const checked = validated(
-    protocolOf('overload-control', programs, clients),
+    { ...protocolOf('overload-control', programs, clients), readsClock: true, storesTimes: false },
     overloadControlShapes,
   );
   return withOptions(checked, setting, {
@@ -41,4 +45,17 @@ export function overloadControl(setting: Setting): Protocol<OverloadProgram> {
       'shortWait',
     ],
   });
+}
+
+function checkSetting({ stages, learning, renewTicks = 1, ...setting }: Setting): void {
+  const { limit, lineMax, longWait, shortWait, beatTicks, patienceTicks } = setting;
+  const { limitMax = limit, targetBeats = 0 } = learning ?? {};
+  checkPositive({ stages: stages.length, limit, limitMax, lineMax, longWait, shortWait });
+  checkPositive({ beatTicks, renewTicks, patienceTicks });
+  checkNonNegative({ targetBeats });
+  for (const { workTicks } of stages) checkNonNegative({ workTicks });
+  if (shortWait > longWait) throw new RangeError('shortWait must not exceed longWait');
+  if (limit > limitMax) throw new RangeError('limit must not exceed limitMax');
+  if (stages.reduce((sum, { workTicks }) => sum + workTicks, 0) >= patienceTicks)
+    throw new RangeError('patienceTicks must exceed the workTicks of all stages');
 }

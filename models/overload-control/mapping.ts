@@ -71,8 +71,17 @@ function effectActions({ node, event, before, after, effects }: MappingContext):
   // If the load shedder crashes before any effect, the request counts as lost.
   const isBeat = event.type === 'timer' && node === 'door' && event.timer === 'beat';
   const isReceived = effects.length > 0 || after.nodes.get(node)?.up === true;
+  const { longWait, shortWait } = setupOf<Setup>(before);
+  const { waiting = [], standing = 0 } = shedderOf(before)?.queue ?? {};
+  // A late timer counts several beats, and each request is dropped in the one in which it expires.
+  let beats = 0;
+  const ticksUpTo = (last: number): readonly Action[] => {
+    const ticks = Array.from({ length: last - beats }, () => ['Tick'] as const);
+    beats += ticks.length;
+    return ticks;
+  };
+  const aged = (shedderOf(after)?.queue.waiting.at(-1)?.age ?? 0) - (waiting.at(-1)?.age ?? 0);
   return [
-    ...(isBeat ? [['Tick'] as const] : []),
     ...(message?.type === 'Call' && isReceived ? [['Arrive', message.body] as const] : []),
     ...effects.flatMap((effect): readonly Action[] => {
       if (effect.kind === 'persist' && (effect.record as Done).type === 'done')
@@ -81,11 +90,14 @@ function effectActions({ node, event, before, after, effects }: MappingContext):
         effect.kind === 'send' && node === 'door' ? (effect.message as Message) : undefined;
       if (sent?.type === 'Work') return [['HandOn', sent.job.body]];
       if (sent?.type !== 'Reply' || !isBeat) return [];
-      const late = shedderOf(before)?.queue.waiting.find(
+      const late = waiting.find(
         ({ client, number }) => client === sent.dest && number === sent.number,
       );
-      return late === undefined ? [] : [['DropLate', late.body]];
+      if (late === undefined) return [];
+      const expiry = Math.max(longWait - standing, shortWait - late.age);
+      return [...ticksUpTo(expiry), ['DropLate', late.body]];
     }),
+    ...ticksUpTo(isBeat ? Math.max(1, aged) : 0),
   ];
 }
 

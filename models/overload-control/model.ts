@@ -37,7 +37,7 @@ export const model = defineModel({
     'Nichols and Jacobson, Controlling queue delay, ACM Queue 2012',
     'Cho et al., Overload control for µs-scale RPCs with Breakwater, OSDI 2020',
   ],
-  revisions: [timeoutTimerRenamed],
+  revisions: [timeoutTimerRenamed, { change: 'the load shedder reads the clock' }],
   recorded,
   configs: [
     'MCLoadShedding.cfg',

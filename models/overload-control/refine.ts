@@ -1,11 +1,11 @@
-/** The small scopes in which the code and LoadShedding.tla are compared exhaustively. */
+/** The small scopes in which the code and LoadShedding.tla are compared exhaustively. They have no clock. */
 import { type Protocol, type RefineScopeDefinition, withoutTimers } from 'lockstep/model';
 import { clusterOf, link, type Setup, smallest, stagesWith } from './scopes.ts';
 import { oneRequestEach } from './workload.ts';
 
 /** A client's timeout changes nothing at the load shedder, and multiplies the number of worlds. */
 const withoutTimeouts = (change: Partial<Setup>): Protocol =>
-  withoutTimers(clusterOf({ ...smallest, ...change }), (kind) => kind === 'timeout');
+  withoutTimers(clusterOf({ ...smallest, ...change }, false), (kind) => kind === 'timeout');
 
 const shared = {
   options: { network: 'copies', link },
@@ -27,7 +27,7 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
   {
     ...shared,
     config: 'MCLoadSheddingRefineCrash.cfg',
-    protocol: clusterOf({ ...smallest, clients: ['alice'], requests: ['o1'] }),
+    protocol: clusterOf({ ...smallest, clients: ['alice'], requests: ['o1'] }, false),
     faults: ['loss', 'crash', 'crash in the middle of a step'],
     crashesMax: 1,
   },

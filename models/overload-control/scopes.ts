@@ -2,6 +2,7 @@
 import {
   type LinkAssumption,
   type NodeId,
+  nodeNames,
   type Protocol,
   setupOf,
   type World,
@@ -24,9 +25,6 @@ export function link(source: NodeId, dest: NodeId): LinkAssumption {
   const order = isInside(source) && isInside(dest) ? 'fifo' : 'any';
   return { order, lossy: true, duplicating: false };
 }
-
-const names = (kind: string, count: number): readonly string[] =>
-  Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
 
 /** The stages `s1`, `s2` and so on, with these service times. */
 export const stagesWith = (workTicks: readonly number[]): Setting['stages'] =>
@@ -53,12 +51,12 @@ export const replayed: Setup = {
   longWait: 3,
   renewTicks: 40,
   learning: { targetBeats: 1, limitMax: 4 },
-  requests: [...names('u', 8), ...names('o', 12)],
+  requests: [...nodeNames('u', 8), ...nodeNames('o', 12)],
 };
 
-export function clusterOf(setup: Setup): Protocol {
+export function clusterOf(setup: Setup, readsClock = true): Protocol {
   const { requests: _, ...setting } = setup;
-  return withSetup(overloadControl(setting), setup);
+  return withSetup({ ...overloadControl(setting), readsClock }, setup);
 }
 
 /** Both are undefined while the node is down. */

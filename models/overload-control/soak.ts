@@ -98,7 +98,10 @@ export const soak = defineSoak({
       },
     },
   ],
-  stress: { build: (options, drawn) => clusterOf({ ...setupFor(drawn), ...options }) },
+  stress: {
+    extended: true,
+    build: (options, drawn) => clusterOf({ ...setupFor(drawn), ...options }),
+  },
   bounds: {
     // The open calls time out, and by then the credits have been renewed.
     recoveryTicks: 2 * patienceTicks,

@@ -24,16 +24,10 @@ const brokenIn = (finished: FinishedRun) => {
   return verdict.verdict === 'violation' ? verdict.broken : verdict.verdict;
 };
 
-const served = run([
-  inside,
-  request('alice', 'o1'),
-  ...arrive('Call'),
-  inside,
-  timer('s1', 'work'),
-  inside,
-  timer('s2', 'work'),
-  ...arrive('Reply'),
-]);
+const called = [inside, request('alice', 'o1'), ...arrive('Call')];
+const atLastStage = [...called, inside, timer('s1', 'work'), inside];
+const givesUp = [...called, timer('alice', 'timeout')];
+const served = run([...atLastStage, timer('s2', 'work'), ...arrive('Reply')]);
 
 test('a success means exactly one execution, and a refusal none', () => {
   const [done] = doneIn(served.world);
@@ -63,32 +57,18 @@ const silent: Protocol = {
 };
 
 test('a timeout is a violation, unless something was slow or lost', () => {
-  const givesUp = [inside, request('alice', 'o1'), ...arrive('Call'), timer('alice', 'timeout')];
   expect(brokenIn(run(givesUp, silent))).toBe('a timely reply');
   expect(brokenIn(run(givesUp))).toBe('ok');
   expect(brokenIn(run(givesUp.toSpliced(3, 0, crash('s1')), silent))).toBe('ok');
 });
 
 test('a timeout is accepted while the renewal of credits is overdue', () => {
-  const waits = run([
-    ...lose('Hello s2'),
-    inside,
-    request('alice', 'o1'),
-    ...arrive('Call'),
-    inside,
-    timer('s1', 'work'),
-    inside,
-    timer('s1', 'beat'),
-    timer('alice', 'timeout'),
-  ]);
-  expect(brokenIn(waits)).toBe('ok');
+  const waits = [...lose('Hello s2'), ...atLastStage, timer('s1', 'beat')];
+  expect(brokenIn(run([...waits, timer('alice', 'timeout')]))).toBe('ok');
 });
 
 test('the verdict is the same for a run whose messages are copies', () => {
-  const { world, steps } = run(
-    [inside, request('alice', 'o1'), ...arrive('Call'), timer('alice', 'timeout')],
-    silent,
-  );
+  const { world, steps } = run(givesUp, silent);
   const copied = steps.map((step) => ({ ...step, event: structuredClone(step.event) }));
   expect(brokenIn({ world, steps: copied })).toBe('a timely reply');
 });
@@ -110,4 +90,12 @@ const kept: Condition = {
 
 test('the next stronger condition fails in a generated history: a request can be refused when it has waited', () => {
   expect(brokenByChance(model.replay, kept)).toBe('kept in the queue until it is served');
+});
+
+test('a late timer refuses the requests that have expired meanwhile', () => {
+  const state = run(called.slice(1)).world.nodes.get('door')?.state;
+  const step = model.replay.protocol
+    .program('door')
+    .timeout?.(state, 'beat', { monotonic: 30, wall: 0 });
+  expect(step?.effects[0]).toMatchObject({ message: { result: { type: 'refused' } } });
 });

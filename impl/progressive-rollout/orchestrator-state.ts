@@ -11,6 +11,8 @@ export interface RolloutSetting {
   readonly spare: number;
   /** The absolute limit on the error rate of a host with the new version. */
   readonly errorPercentMax: number;
+  /** The errors that a host needs to exceed that limit before the bake time has ended; default 1. */
+  readonly errorsMin?: number;
   /** The bake time: how long a wave runs the new version before the gate evaluates it. */
   readonly bakeTicks: number;
   /** The timeout after which a rollout without progress is rolled back. */
@@ -39,7 +41,7 @@ export const hostsOf = ({ setting }: Orchestrator): readonly NodeId[] => setting
 export const isBusy = ({ plan, done }: Orchestrator, host: NodeId): boolean =>
   plan.orders.has(host) && !done.has(host);
 
-/** A rollback checks no health: a host that is down must not keep a bad version on the others. */
+/** A rollback checks no health: a host that is down and has no open order must not keep a bad version on the others. */
 export const checksHealth = ({ setting, plan }: Orchestrator): boolean =>
   setting.checksHealth !== false && plan.phase === 'install';
 
@@ -88,5 +90,5 @@ export function isConverged(state: Orchestrator): boolean {
 
 /** Missing data is not healthy. No host counts as healthy before the bake time has ended. */
 export function isHealthy(state: Orchestrator): boolean {
-  return reachedBy(state).every((host) => state.healthy.has(host));
+  return state.plan.phase === 'judge' && reachedBy(state).every((host) => state.healthy.has(host));
 }

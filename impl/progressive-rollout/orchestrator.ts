@@ -254,7 +254,10 @@ function receiveObeyed(
 function receiveReport(state: Orchestrator, report: MessageOf<'Report'>): OrchestratorStep {
   const { plan, setting, healthy } = state;
   if (report.step !== plan.step) return undefined;
-  if (report.failed * 100 > setting.errorPercentMax * report.served) return rollBack(state);
+  // One error among the first few pages exceeds any low limit.
+  const isConclusive = plan.phase === 'judge' || report.failed >= (setting.errorsMin ?? 1);
+  if (isConclusive && report.failed * 100 > setting.errorPercentMax * report.served)
+    return rollBack(state);
   if (report.isCrashing === true) return giveUp(state);
   if (plan.phase !== 'judge') return undefined;
   const next = { ...state, healthy: withElement(healthy, report.source) };

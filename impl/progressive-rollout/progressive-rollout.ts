@@ -3,6 +3,7 @@
 import { protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BoardProgram, boardProgram } from './board.ts';
@@ -21,21 +22,33 @@ export interface RolloutOptions extends RolloutSetting {
   readonly switch: NodeId;
   readonly clients: readonly NodeId[];
   readonly application: Application;
+  /** Hosts of `waves` that are gone for good, and must stay down. No node waits for them. */
+  readonly removedHosts?: readonly NodeId[];
 }
 
 /** The earlier name of `RolloutOptions`. @public */
 export type Parties = RolloutOptions;
 
+/** Throws RangeError, naming the option, if the options cannot work. */
 export function progressiveRollout(options: RolloutOptions): Protocol<RolloutProgram> {
-  const { share, switch: killSwitch, clients, application, ...setting } = options;
-  const { orchestrator, first, waves } = setting;
+  const {
+    share,
+    switch: killSwitch,
+    clients,
+    application,
+    removedHosts = [],
+    ...setting
+  } = options;
+  checkOptions(options);
+  const { orchestrator, first } = setting;
+  const waves = setting.waves.map((wave) => wave.filter((name) => !removedHosts.includes(name)));
   const hosts = waves.flat();
   const host = hostProgram({ orchestrator, first, application });
   const programs = new Map<NodeId, RolloutProgram>([
-    [orchestrator, orchestratorProgram(setting)],
+    [orchestrator, orchestratorProgram({ ...setting, waves })],
     [share, boardProgram({ board: 'share', hosts })],
     [killSwitch, boardProgram({ board: 'switch', hosts })],
-    ...hosts.map((name) => [name, host] as const),
+    ...setting.waves.flat().map((name) => [name, host] as const),
     ...clients.map((name) => [name, clientProgram(hosts)] as const),
   ]);
   const checked = inPieces(
@@ -50,9 +63,30 @@ export function progressiveRollout(options: RolloutOptions): Protocol<RolloutPro
       'clients',
       'spare',
       'errorPercentMax',
+      'errorsMin',
+      'removedHosts',
       'bakeTicks',
       'patienceTicks',
       'checksHealth',
     ],
   });
+}
+
+function checkOptions({
+  waves,
+  removedHosts = [],
+  errorsMin = 1,
+  ...options
+}: RolloutOptions): void {
+  const { spare, bakeTicks, patienceTicks, errorPercentMax } = options;
+  checkPositive({ spare, patienceTicks, errorsMin });
+  checkNonNegative({ bakeTicks });
+  if (!(errorPercentMax >= 0 && errorPercentMax <= 100))
+    throw new RangeError('errorPercentMax must be from 0 to 100');
+  const hosts = waves.flat();
+  if (new Set(hosts).size < hosts.length) throw new RangeError('waves has a host twice');
+  if (removedHosts.some((host) => !hosts.includes(host)))
+    throw new RangeError('removedHosts must be hosts of waves');
+  if (hosts.every((host) => removedHosts.includes(host)))
+    throw new RangeError('waves must have a host that is not in removedHosts');
 }

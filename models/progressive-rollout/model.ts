@@ -1,6 +1,7 @@
 /** Progressive rollout: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { brokenConfigs } from '../lib/broken-configs.ts';
+import { reliable } from '../lib/refine-faults.ts';
 import { canaryMapping } from './canary-mapping.ts';
 import { pageGuarantees, settled } from './condition.ts';
 import { flagMapping, withOneRequest } from './flag-mapping.ts';
@@ -21,9 +22,7 @@ const percentages = Array.from({ length: 101 }, (_, percent) => percent);
 
 const refine = {
   protocol: protocolFor({ ...replayed, clients: [], waves: [['h1'], ['h2']] }),
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
+  ...reliable,
   worldsMax: 100_000,
 } as const;
 

@@ -80,7 +80,8 @@ export const stepProperties: readonly StepProperty[] = [
     (step) => {
       const { plan, setting } = step.before;
       const { step: asked, served = 0, failed = 0, isCrashing } = received(step, 'Report') ?? {};
-      const isBad = isCrashing === true || 100 * failed > setting.errorPercentMax * served;
+      const counts = plan.phase === 'judge' || failed >= (setting.errorsMin ?? 1);
+      const isBad = isCrashing || (counts && 100 * failed > setting.errorPercentMax * served);
       return step.after.plan.phase === (isBad && asked === plan.step ? 'back' : plan.phase);
     },
   ),

@@ -81,6 +81,7 @@ function fleetFor(setting: Setting): Fleet {
     waves: [hosts.slice(0, 1), hosts.slice(1)],
     spare: setting.spare,
     bakeTicks: 80,
+    errorsMin: setting.hosts - 3,
   };
 }
 
@@ -107,6 +108,7 @@ export const soak = defineSoak<Setting, Memory>({
   ticks: 200,
   settleTicks: 400,
   stress: {
+    extended: true,
     build: (options, setting) => withSetup(progressiveRollout(options), fleetFor(setting)),
   },
   bounds: {

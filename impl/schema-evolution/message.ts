@@ -63,18 +63,11 @@ interface Rows {
 export type Message =
   | Of<'Read', Versioned & { key: string }>
   | Of<'Find', Versioned & { value: string; by: 'index' | 'table' }>
-  /** One transaction: if the row's value is `was`, change it, and drop and add these index entries. */
-  | Of<
-      'Change',
-      Versioned & {
-        key: string;
-        was: Value;
-        value: Value;
-        drop: readonly Entry[];
-        add: readonly Entry[];
-      }
-    >
-  /** The row's value. It also answers a `Change` whose `was` was wrong. */
+  /**
+   * One transaction: change the row, with `drops` delete the entry of its old value, and add these entries. The store reads the old
+   * value, because a distant server that had to name it would always be overtaken on a busy row.
+   */
+  | Of<'Change', Versioned & { key: string; value: Value; drops: boolean; add: readonly Entry[] }>
   | Of<'Row', WithSchema & { value: Value }>
   | Of<'Found', WithSchema & { keys: readonly string[] }>
   | Of<'Done', WithSchema>

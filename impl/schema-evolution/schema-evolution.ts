@@ -7,6 +7,7 @@ import { blockOf } from '../lib/client/request-numbers.ts';
 import { setTimer } from '../lib/effects.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Protocol } from '../protocol.ts';
 import { type Setting, ticks } from './message.ts';
@@ -21,10 +22,11 @@ type Options = Pick<Setting, 'store' | 'runner' | 'servers'> & Partial<Setting>;
 
 const retryTimer = setTimer('retry', ticks.retry);
 
-/** Throws RangeError if `numbersAtOnce` is not a positive integer. */
+/** Throws RangeError if `numbersAtOnce` or the duration of `retry` is not a positive integer. */
 export function schemaEvolution(options: Options): Protocol<SchemaProgram> {
   const { store, runner, servers, retry = [retryTimer] } = options;
   const numbersAtOnce = blockOf(options.numbersAtOnce);
+  for (const { ticks } of retry) checkPositive({ 'the ticks of retry': ticks });
   const setting = { store, runner, servers, numbersAtOnce, retry };
   const [ofRunner, ofServer] = [runnerProgram(setting), serverProgram(setting)];
   const protocol: Protocol<SchemaProgram> = {
@@ -40,5 +42,6 @@ export function schemaEvolution(options: Options): Protocol<SchemaProgram> {
   return withOptions(checked, setting, {
     fixed: ['store', 'runner', 'servers', 'numbersAtOnce'],
     changeable: ['retry'],
+    growing: ['servers'],
   });
 }

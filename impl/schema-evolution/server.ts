@@ -4,7 +4,6 @@
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {
-  beginRequest,
   type ClientState,
   endRequest,
   type RequestRules,
@@ -12,28 +11,14 @@ import {
   sendRequest,
 } from '../lib/client/retrying-client.ts';
 import type { GiveUp, Program, Step } from '../protocol.ts';
-import type {
-  Message,
-  MessageOf,
-  Operation,
-  SchemaEffect,
-  Setting,
-  Stage,
-  Value,
-} from './message.ts';
+import type { Message, MessageOf, Operation, SchemaEffect, Setting, Stage } from './message.ts';
 
-export interface Server extends ClientState<Open> {
+export interface Server extends ClientState<Operation> {
   readonly setting: Setting;
   /** The version of its schema, or 0 until the first reply. The store refuses version 0. */
   readonly version: number;
   /** What its schema says of the index. */
   readonly stage: Stage;
-}
-
-interface Open {
-  readonly operation: Operation;
-  /** For a put: the value that the server expects the row to have. */
-  readonly was: Value;
 }
 
 type ServerStep = Step<Server, SchemaEffect>;
@@ -51,7 +36,6 @@ const indexUse = {
 export function change(
   { setting, self: source, version, stage, number }: Server,
   { key, value }: Extract<Operation, { type: 'put' }>,
-  was: Value,
 ): MessageOf<'Change'> {
   const { drops, adds } = indexUse[stage];
   return {
@@ -61,19 +45,18 @@ export function change(
     number,
     version,
     key,
-    was,
     value,
-    drop: drops && was !== null ? [[key, was]] : [],
+    drops,
     add: adds && value !== null ? [[key, value]] : [],
   };
 }
 
-function requestOf(state: Server, { operation, was }: Open): Message {
+function requestOf(state: Server, operation: Operation): Message {
   const { setting, self: source, version, stage, number } = state;
   const about = { source, dest: setting.store, number, version };
   switch (operation.type) {
     case 'put':
-      return change(state, operation, was);
+      return change(state, operation);
     case 'get':
       return { type: 'Read', ...about, key: operation.key };
     case 'find': {
@@ -101,9 +84,7 @@ function receive(
     case 'Found':
       return endRequest(state, { type: 'ok', output: message.keys });
     case 'Row':
-      if (open.operation.type === 'get')
-        return endRequest(state, { type: 'ok', output: message.value });
-      return sendRequest({ ...state, open: { ...open, was: message.value } }, rules);
+      return endRequest(state, { type: 'ok', output: message.value });
   }
 }
 
@@ -115,8 +96,6 @@ export function serverProgram(setting: Setting): ServerProgram {
   const initial = { setting, version: 0, stage: 'absent' } as const;
   return {
     ...retryingClient<Server, Message, never>({ ...rules, initial }),
-    // The first attempt assumes that the row is absent. If it is not, the store returns its value.
-    call: (state, operation) => beginRequest(state, { operation, was: null }, rules),
     receive: (state, message) => receive(state, message, rules),
   };
 }

@@ -38,9 +38,10 @@ function answer(table: Table, request: Request): StoreStep {
   if (request.type === 'Change') {
     const done = send({ type: 'Done', ...header });
     if (!isNewRequest(table.done, dest, number)) return { state: table, effects: [done] };
-    const { key, was, value, drop, add } = request;
-    if (rowOf(table, key) === was)
-      return commit(table, { rows: [[key, value]], drop, add, done: [[dest, number]] }, done);
+    const { key, value, drops, add } = request;
+    const old = rowOf(table, key);
+    const drop = drops && old !== null ? [[key, old] as const] : [];
+    return commit(table, { rows: [[key, value]], drop, add, done: [[dest, number]] }, done);
   }
   return reply({ type: 'Row', ...header, value: rowOf(table, request.key) });
 }

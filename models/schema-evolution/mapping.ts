@@ -17,14 +17,8 @@ import {
   type Stage,
   stages,
 } from '../../impl/schema-evolution/message.ts';
-import {
-  type Batch,
-  emptyTable,
-  entriesOf,
-  rowOf,
-  type Table,
-  withBatch,
-} from '../../impl/schema-evolution/table.ts';
+import { type Batch, entriesOf, rowOf, type Table } from '../../impl/schema-evolution/table.ts';
+import { recoveredState } from '../lib/recovered-state.ts';
 import { messageReaders } from '../lib/step-io.ts';
 
 export const spec = defineSignature({
@@ -128,8 +122,4 @@ function batchIn(effects: readonly Effect[]): Batch | undefined {
 }
 
 /** While the store is down, the table that it will recover. */
-export function tableOf({ nodes }: World): Table {
-  const store = nodes.get('store');
-  if (store?.up) return store.state as Table;
-  return ((store?.records ?? []) as readonly Batch[]).reduce(withBatch, emptyTable);
-}
+export const tableOf = (world: World): Table => recoveredState(world, 'store');

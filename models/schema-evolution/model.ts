@@ -36,7 +36,7 @@ export const model = defineModel({
     'Rae et al., Online, Asynchronous Schema Change in F1, VLDB 2013',
     'Ambler and Sadalage, Refactoring Databases, 2006: transition periods',
   ],
-  revisions: [mapsSorted],
+  revisions: [mapsSorted, { change: 'a change does not name the old value of its row' }],
   recorded,
   configs: [
     'MCOnlineSchemaChange.cfg',

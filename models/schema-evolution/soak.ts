@@ -18,8 +18,8 @@ const serversOf = ({ servers }: Setting): readonly string[] => nodeNames('s', se
 const isDone = ({ schema: { goal, newest, older } }: Table): boolean =>
   newest === goal && older === goal;
 
-/** A put is refused for its version, learns the row, and may lose it to each other server. */
-const callTicks = ({ servers }: Setting): number => 2 * (2 + 2 * servers);
+/** A call may be refused for its version once. */
+const callTicks = 2 * 2;
 
 function indexMatchesTable({ state }: SoakView): boolean {
   const table = state<Table>('store');
@@ -62,11 +62,11 @@ export const soak = defineSoak<Setting, { wasDone: boolean }>({
   ],
   recoversFrom: ['all down', 'network outage'],
   runs: 9,
-  stress: { build: schemaEvolution },
+  stress: { extended: true, build: schemaEvolution },
   bounds: {
-    recoveryTicks: (setting) => ticks.retry + callTicks(setting) + 6,
-    failoverTicks: (setting) => callTicks(setting) + 6,
-    starvationTicks: (setting) => callTicks(setting) + 6,
+    recoveryTicks: ticks.retry + callTicks + 6,
+    failoverTicks: callTicks + 6,
+    starvationTicks: callTicks + 6,
     errorRate: 0,
     errorRateWithFault: 0,
     openCallsAtRest: 0,

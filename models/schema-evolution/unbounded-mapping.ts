@@ -46,10 +46,7 @@ function stepOf({ table, scans }: State, given: Input) {
         stage,
         number: 1,
       } as Server;
-      return storeProgram.receive(
-        table,
-        change(server, { type: 'put', key, value }, rowOf(table, key)),
-      );
+      return storeProgram.receive(table, change(server, { type: 'put', key, value }));
     }
     case 'want':
       return storeProgram.input?.(table, given);

@@ -18,7 +18,8 @@ function incompatibility(read: Field, written: Field | undefined): string | unde
 
 function covers(read: FieldType, written: FieldType): boolean {
   if (typeof written === 'string') return read === written;
-  return read === 'text' || written.every((text) => read.includes(text));
+  if (typeof read === 'string') return read === 'text';
+  return written.every((text) => read.includes(text));
 }
 
 /** Both must be empty if old and new programs are to work side by side. */

@@ -15,7 +15,7 @@ import {
 } from '../../../impl/schema-evolution/messages/compatibility.ts';
 import { cases } from '../../effort.ts';
 
-const colours = ['red', 'green', 'blue'];
+const colours = ['red', 'green', 'umber'];
 const type = fc.oneof(
   fc.constantFrom('text' as const, 'number' as const, 'boolean' as const),
   fc.subarray(colours, { minLength: 1 }),

@@ -2,10 +2,9 @@
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { createWorld, type Event } from '../../../harness/model-api.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
-import type { Event } from '../../../harness/simulation/event.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
-import { createWorld } from '../../../harness/simulation/start.ts';
 import { schemaEvolution } from '../../../impl/schema-evolution/schema-evolution.ts';
 import { find, put, want } from '../../../models/schema-evolution/workload.ts';
 

@@ -62,7 +62,8 @@ function receivePush(before: Collector, message: MessageOf<'Push'>, setting: Set
   const isLast = last?.epoch === epoch && last.number === number;
   const ack = { type: 'Added', source: setting.collector, dest, epoch, number } as const;
   return {
-    state: { ...state, heard: true },
+    // A duplicate is no data: a host that gets no acknowledgements holds all its newer counts back.
+    state: state === before ? state : { ...state, heard: true },
     effects: [...effects, ...(isLast ? [send(ack)] : [])],
   };
 }

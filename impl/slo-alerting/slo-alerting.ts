@@ -5,8 +5,10 @@
 
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Protocol } from '../protocol.ts';
+import type { Objective } from './burn-rate.ts';
 import { type CollectorProgram, collectorProgram } from './collector.ts';
 import { type EngineerProgram, engineerProgram } from './engineer.ts';
 import { type HostProgram, hostProgram } from './host.ts';
@@ -15,14 +17,12 @@ import { sloAlertingShapes } from './shapes.ts';
 
 export type SloAlertingProgram = CollectorProgram | HostProgram | EngineerProgram;
 
-/** Throws RangeError for an invalid error or window. */
+/** Throws RangeError, naming the option, if the options cannot work. */
 export function sloAlerting(setting: Setting): Protocol<SloAlertingProgram> {
-  const { collector, hosts, engineers, services, error } = setting;
+  const { collector, hosts, engineers, services, error, pushTicks, beatTicks } = setting;
   if (!(error > 0 && error < 1)) throw new RangeError('error must be between 0 and 1');
-  for (const objective of services.values())
-    for (const { long, short } of objective?.rules ?? [])
-      if (![long, short].every(Number.isSafeInteger) || short < 1 || long < short)
-        throw new RangeError('windows must be whole numbers, and the short one at least 1');
+  checkPositive({ pushTicks, beatTicks });
+  for (const objective of services.values()) if (objective) checkObjective(objective);
   const [ofCollector, ofHost] = [collectorProgram(setting), hostProgram(setting)];
   const ofEngineer = engineerProgram(setting);
   const protocol: Protocol<SloAlertingProgram> = {
@@ -38,5 +38,19 @@ export function sloAlerting(setting: Setting): Protocol<SloAlertingProgram> {
   return withOptions(checked, setting, {
     fixed: ['hosts', 'services', 'error', 'beatTicks', 'collector'],
     changeable: ['engineers', 'pushTicks'],
+    growing: ['hosts'],
   });
+}
+
+function checkObjective({ oneIn, requestsLeast, rules }: Objective): void {
+  checkPositive({ rules: rules.length });
+  if (!(requestsLeast > 0)) throw new RangeError('requestsLeast must be above 0');
+  for (const { burn, long, short } of rules) {
+    if (![long, short].every(Number.isSafeInteger) || short < 1 || long < short)
+      throw new RangeError(
+        'windows must be whole numbers, and the short one at least 1 and at most the long one',
+      );
+    if (!(burn > 0 && burn <= oneIn))
+      throw new RangeError('burn must be above 0 and at most oneIn, which a total outage reaches');
+  }
 }

@@ -8,10 +8,10 @@ import {
   type MappedOf,
   type MappingContext,
   type Program,
-  type Protocol,
   stutter,
   type World,
 } from 'lockstep/model';
+import { protocolOf } from '../../impl/lib/define-protocol.ts';
 import {
   type Alert,
   inactive,
@@ -118,13 +118,6 @@ const program: Program<AlertAlone, never, never, never, Input> = {
   },
 };
 
-const protocol: Protocol = {
-  name: 'burn-rate',
-  nodes: ['alert'],
-  clients: [],
-  program: () => program,
-};
-
 function stateAlone({ nodes }: World): Pick<Alert, 'recent'> & { readonly page: string } {
   const { alert, isRead } = (nodes.get('alert')?.state ?? {}) as AlertAlone;
   return { recent: alert.recent, page: isRead ? 'read' : alert.page };
@@ -132,7 +125,7 @@ function stateAlone({ nodes }: World): Pick<Alert, 'recent'> & { readonly page: 
 
 /** The alert's state machine without the pipeline, for the exhaustive comparison. */
 export const alertAlone = {
-  protocol,
+  protocol: protocolOf('burn-rate', new Map([['alert', program]]), []),
   workload(world: World) {
     const ofEngineer = { rings: ['Read'], read: ['Take', 'Forget'] }[stateAlone(world).page] ?? [];
     return [...samples, ...ofEngineer].map((given) => input('alert', given));

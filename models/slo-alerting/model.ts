@@ -1,6 +1,7 @@
 /** SLO alerting: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { brokenConfigs } from '../lib/broken-configs.ts';
+import { reliable } from '../lib/refine-faults.ts';
 import { alertAlone, alertMapping } from './alert-mapping.ts';
 import { countedWithin } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -25,6 +26,7 @@ export const model = defineModel({
     'Beyer, Murphy, Rensin, Kawahara and Thorne (editors), The Site Reliability Workbook, chapters 2 and 5, 2018',
     'Masson, Rim and Lee, DDSketch: a fast and fully-mergeable quantile sketch with relative-error guarantees, VLDB 2019',
   ],
+  revisions: [{ change: 'a duplicate delta is no report' }],
   recorded,
   configs: [
     'MCMetricsPipeline.cfg',
@@ -81,10 +83,8 @@ export const model = defineModel({
     {
       config: 'MCMetricsPipelineRefineTwo.cfg',
       protocol: pipelineOf('h1', 'h2'),
-      options: { network: 'set' },
+      ...reliable,
       workload: counting(1),
-      faults: [],
-      crashesMax: 0,
       worldsMax: 20_000,
     },
     {

@@ -30,10 +30,11 @@ function called<Type extends Operation['type']>({ event }: NodeStep, type: Type)
 export const stepProperties: readonly StepProperty[] = [
   durableBeforeSent(),
   stepProperty<Collector>(
-    'an interval has data exactly if a host reported in it',
+    'an interval has data exactly if a heartbeat or a new delta arrived in it',
     ({ node }) => node === 'collector',
     (step) => {
-      const isReport = (received(step, 'Push') ?? received(step, 'Alive')) !== undefined;
+      const isReport =
+        received(step, 'Alive') !== undefined || step.after.last !== step.before.last;
       return step.after.heard === (!isTimer(step, 'beat') && (step.before.heard || isReport));
     },
   ),

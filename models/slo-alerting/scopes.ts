@@ -13,6 +13,7 @@ import type { Engineer } from '../../impl/slo-alerting/engineer.ts';
 import type { Host } from '../../impl/slo-alerting/host.ts';
 import type { Count, Setting } from '../../impl/slo-alerting/message.ts';
 import { sloAlerting } from '../../impl/slo-alerting/slo-alerting.ts';
+import { recoveredState } from '../lib/recovered-state.ts';
 
 export interface Cluster extends Omit<Setting, 'collector' | 'services'> {
   /** Each service with its SLO. The alert of the first one is mapped to BurnRate.tla. */
@@ -70,8 +71,4 @@ export function epochOf(world: World, h: NodeId): number {
 }
 
 /** While the collector is down, the state that it will recover. */
-export function collectorOf(world: World): Collector {
-  const { state, records } = nodeIn(world, 'collector');
-  const program = world.protocol.program('collector');
-  return (state ?? program.start('collector', records, new Map()).state) as Collector;
-}
+export const collectorOf = (world: World): Collector => recoveredState(world, 'collector');

@@ -100,7 +100,7 @@ export const soak = defineSoak<Setting, Memory>({
       },
     },
   ],
-  stress: { build: sloAlerting },
+  stress: { extended: true, build: sloAlerting },
   bounds: {
     // One retransmission, and the round trips of two deltas for a flush.
     recoveryTicks: ({ pushTicks }) => Math.max(pushTicks, retryTicks) + 4 + thinkTicksMax,

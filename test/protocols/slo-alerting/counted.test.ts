@@ -1,7 +1,6 @@
 /** The condition on client histories rejects wrong answers, and only those. */
 import { expect, test } from 'vitest';
-import { played, work } from '../../../harness/conformance/model/moves.ts';
-import { createWorld } from '../../../harness/simulation/start.ts';
+import { createWorld, played, work } from '../../../harness/model-api.ts';
 import type { Answer } from '../../../impl/slo-alerting/message.ts';
 import { countedWithin } from '../../../models/slo-alerting/condition.ts';
 import { model } from '../../../models/slo-alerting/model.ts';

@@ -102,7 +102,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'merge-queue':
       'Every commit of main has passed the tests, and an approved change lands at most once, in order.',
     'progressive-rollout':
-      'A version that fails while one wave bakes reaches no later wave, and is rolled back.',
+      'A version that fails while one wave bakes reaches no later wave, and is rolled back if its hosts answer.',
     'trace-sampling':
       'A trace is kept or dropped as a whole, in bounded memory. One that lost spans to a fault or a full table is marked incomplete.',
     'slo-alerting':

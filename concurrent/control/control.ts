@@ -21,6 +21,8 @@ const importMillisMax = 30_000;
 export interface Life {
   readonly isAlive: boolean;
   readonly isPaused: boolean;
+  /** Whether it runs a file, with its own modules. */
+  readonly isProgram: boolean;
   readonly onCrash: Set<() => void>;
   /** Offers an uncaught error to the process's own handlers, and returns whether they took it. */
   readonly handle?: ((kind: string, error: unknown, promise?: unknown) => boolean) | undefined;
@@ -75,7 +77,7 @@ export class Control {
     }
     const context = {
       isUnderTest: () => this.owner !== undefined,
-      isInProgram: () => this.owner?.process?.handle !== undefined,
+      isInProgram: () => this.owner?.process?.isProgram === true,
       outside: this.outside.bind(this),
     };
     this.#restorers.push(

@@ -16,6 +16,7 @@ type SystemCall = readonly [name: string, ...args: unknown[]];
 const promisedWriteBytesMax = 512 << 10;
 const withTwoPaths = /^(rename|copyFile|cp|link|symlink)$/;
 const reads = /^(access|exists|[fl]?stat|statfs|read.*|realpath|opendir|close)$/;
+const inPackage = /[\\/]node_modules[\\/].*[\\/]package\.json$/;
 const unsupported = /^(watch|watchFile|openAsBlob|glob|mkdtempDisposable)$/;
 
 /** Whether a function of `node:fs` changes the disk. */
@@ -258,6 +259,9 @@ export function fileSubstitute(
   [first]: readonly unknown[],
 ): AnyFunction | undefined {
   const { disk } = world.process.machine;
+  // A package may read its own manifest, as ioredis does for its version. That does not change, so timing cannot matter.
+  if (!disk && fullName === 'fs.promises.readFile' && inPackage.test(String(fileOf(first))))
+    return async (path, options) => fs.readFileSync(path, options);
   const file = disk && fileOf(first);
   if (disk === undefined || file === undefined) return undefined;
   if (typeof file === 'number' ? disk.pathOf(file) === undefined : isDevice(file)) return undefined;

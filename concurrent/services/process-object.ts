@@ -36,6 +36,7 @@ const emitterMethods = [
 export function setUpProcess(world: World, env: HostOptions['env'], file?: string): void {
   const own = world.process;
   if (env ?? file) own.properties.env = environment(world, env);
+  own.handle = (kind, error, promise) => handle(world, own, kind, [error, promise]);
   if (file === undefined) return;
   // A test runner's channel to its parent is not the service's.
   Object.assign(own.properties, {
@@ -43,7 +44,7 @@ export function setUpProcess(world: World, env: HostOptions['env'], file?: strin
     send: undefined,
     exitCode: undefined,
   });
-  own.handle = (kind, error, promise) => handle(world, own, kind, [error, promise]);
+  own.isProgram = true;
 }
 
 function handle(world: World, own: Process, kind: string, [error, promise]: unknown[]): boolean {
@@ -89,7 +90,7 @@ export function endIdleProgram(simulation: Simulation): boolean {
   const { control } = world.parts;
   for (const own of world.processes) {
     const code = Number(own.properties.exitCode ?? 0);
-    if (!own.handle || !own.isAlive || own.isPaused || !(own.isSignalled || code)) continue;
+    if (!own.isProgram || !own.isAlive || own.isPaused || !(own.isSignalled || code)) continue;
     const wasDrained = own.isDrained;
     own.isDrained =
       ![...own.handles].some((isActive) => isActive()) &&
@@ -115,7 +116,7 @@ function exit(
   const own = world.process;
   if (own.exit !== undefined) throw own.exit.error;
   const error = new Error(`${own.machine.name} ${how}`);
-  if (own.handle === undefined) {
+  if (!own.isProgram) {
     world.parts.recording.fail(uncaught('exit', error));
     throw error;
   }
@@ -137,7 +138,7 @@ export function programIo(
 ): AnyFunction | undefined {
   // A `catch` or `finally` around `process.exit` must have no effect.
   if (own.exit !== undefined && !own.isAlive) throw own.exit.error;
-  return simulated() ?? (own.handle && name === 'fs.close' ? closeDevice : undefined);
+  return simulated() ?? (own.isProgram && name === 'fs.close' ? closeDevice : undefined);
 }
 
 /** The loaders of native addons read /proc, which is real, and do not wait for the file to close. */
@@ -202,7 +203,7 @@ export function divertProcess(
         // Node emits uncaught errors and warnings in the context of the code that caused them.
         const isOwn =
           key === 'emit' ? !/^(un|warning|rejection|worker|multiple)/.test(event) : true;
-        if (!own || !isOwn || !(own.handle || processEvents.test(event))) return original();
+        if (!own || !isOwn || !(own.isProgram || processEvents.test(event))) return original();
         const result = (Reflect.get(own.events, key) as AnyFunction).apply(own.events, args);
         return result === own.events ? self : result;
       }),

@@ -25,7 +25,8 @@ export class Process implements Life {
   /** Its listeners on `process`, and the properties of `process` for which it has its own value. */
   readonly events = new EventEmitter();
   readonly properties: Record<string, unknown> = {};
-  /** Only a process that runs a file has one. */
+  isProgram = false;
+  /** Only hosts have one. */
   handle: Life['handle'];
   /** Its last uncaught error. */
   handled: { readonly error: unknown; readonly finding: Finding } | undefined;

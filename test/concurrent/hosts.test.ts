@@ -3,6 +3,7 @@ import dgram from 'node:dgram';
 import dns from 'node:dns/promises';
 import { once } from 'node:events';
 import { readFileSync, watch } from 'node:fs';
+import files from 'node:fs/promises';
 import http from 'node:http';
 import net from 'node:net';
 import { text } from 'node:stream/consumers';
@@ -227,6 +228,26 @@ test('a check in which only the final calls succeed is vacuous', async () => {
     refusals: /full/,
   });
   expect(summary(result)).toBe('[vacuous] No call ever succeeded.');
+});
+
+test.each([
+  ['a', /^\[ok]/],
+  ['b', /^\[violation].*SyntaxError/s],
+])("an uncaught error goes only to its own host's handler: %s", async (name, verdict) => {
+  const result = await simulate(async (env) => {
+    const a = await env.host('a', () => void process.on('uncaughtException', () => {}));
+    const host = name === 'a' ? a : await env.host(name, () => {});
+    await host.call(() => setTimeout(() => JSON.parse(''), 5));
+    await sleep(10);
+  });
+  expect(result).toMatch(verdict);
+});
+
+test('a client may read the manifest of its package', async () => {
+  const manifest = new URL('../../node_modules/ioredis/package.json', import.meta.url);
+  const act = () => files.readFile(manifest, 'utf8').then(() => sleep(5));
+  const create = (env: Env) => env.host('a', echo).then(() => ({ act }));
+  expect(summary(await check({ create, calls: { act: {} }, runs: 5 }))).toBe('[ok]');
 });
 
 test('a hang says where each call waits', async () => {

@@ -14,7 +14,9 @@ async function inTwoHosts(open: (env: Env) => Act | Promise<Act>): Promise<strin
     const a = await env.host('a', () => fs.writeFileSync('n', '0'));
     const b = await env.host('b', () => {}, { diskOf: a });
     const act = await open(env);
-    return { act: (name: string) => env.work().then(() => (name === 'c1' ? a : b).call(() => act(name))) };
+    return {
+      act: (name: string) => env.work().then(() => (name === 'c1' ? a : b).call(() => act(name))),
+    };
   }
   return summary(
     await check({

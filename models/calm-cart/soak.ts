@@ -42,7 +42,7 @@ export const soak = defineSoak({
   runs: 6,
   ticks: 120,
   condition: true,
-  stress: { build: calmCart },
+  stress: { extended: true, build: calmCart },
   bounds: {
     starvationTicks: operationTicks,
     // One timeout at the failed replica. A checkout that waits for a fact may move there, and on again.

@@ -116,7 +116,10 @@ export const soak = defineSoak({
   runs: 7,
   ticks: 80,
   settleTicks: 30,
-  stress: { build: ({ schema: types, replicas, ...options }) => crdts(types, replicas, options) },
+  stress: {
+    extended: true,
+    build: ({ schema: types, replicas, ...options }) => crdts(types, replicas, options),
+  },
   bounds: {
     // A replica answers at once, as soon as it has an incarnation.
     recoveryTicks: thinkTicks + 2,

@@ -70,7 +70,7 @@ export const soak = defineSoak({
     { name: 'the leader of the store is down', kind: 'node down', among: storeLeaderOrClients },
   ],
   recoversFrom: ['node down', 'all down', 'network outage'],
-  stress: { build: leaderLease },
+  stress: { extended: true, build: leaderLease },
   bounds: {
     recoveryTicks: (setting) => serviceTicks + raftTicks(setting),
     // Every client may be waiting for the lease of the failed one.

@@ -50,7 +50,11 @@ export const soak = defineSoak({
         }),
     },
   ],
-  stress: { build: (options) => linkAbstractions(options, symbolicKeys), adaptsToDelay: true },
+  stress: {
+    extended: true,
+    build: (options) => linkAbstractions(options, symbolicKeys),
+    adaptsToDelay: true,
+  },
   bounds: {
     // The last lost copy may be followed by the longest timeout.
     recoveryTicks: ({ nodes }) => longest + roundTrip + roundTicks(nodes),

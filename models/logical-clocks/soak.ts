@@ -49,7 +49,7 @@ export const soak = defineSoak({
   // The bound of the links is read from the setting of a history.
   stepProperties: [],
   runs: 5,
-  stress: { build: logicalClocks },
+  stress: { extended: true, build: logicalClocks },
   bounds: {
     recoveryTicks: (setting) => retryTicks + 2 * waitTicks(setting),
     starvationTicks: waitTicks,

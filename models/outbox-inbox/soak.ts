@@ -88,7 +88,7 @@ export const soak = defineSoak<Cluster, Set<string>>({
         }),
     },
   ],
-  stress: { build: outboxInbox },
+  stress: { extended: true, build: outboxInbox },
   bounds: {
     recoveryTicks: (cluster) => thinkTicks(cluster)[1] + cluster.ticks.retry + callTicks(cluster),
     failoverTicks: callTicks,

@@ -65,6 +65,7 @@ export const soak = defineSoak({
   recoversFrom: [{ kind: 'node isolated', among: named('rm') }, 'all down'],
   runs: 6,
   stress: {
+    extended: true,
     build: (options) => manyInstances(paxosCommit(options), ['client', ...options.participants]),
   },
   bounds: {

@@ -5,7 +5,7 @@ export const recorded = {
     "MCTwoPhaseLockingLiveness.cfg": [155, 844, 7],
     "MCTwoPhaseLockingLivenessTwoKeys.cfg": [453, 2948, 9],
     "MCLockingHistory.cfg": [750, 2335, 11],
-    "MCLockingHistoryThreeLarge.cfg": [11393, 41986, 15],
+    "MCLockingHistoryThreeLarge.cfg": [11427, 42237, 15],
     "MCLockingHistoryRefinement.cfg": [2826, 8678, 11],
     "MCIncarnations.cfg": [449, 2410, 12],
     "MCWoundWait.cfg": [2974, 27291, 13],

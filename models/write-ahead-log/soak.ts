@@ -62,7 +62,7 @@ export const soak = defineSoak<Setting>({
   ],
   recoversFrom: ['all down', 'network outage'],
   ticks: 300,
-  stress: { build: writeAheadLog },
+  stress: { extended: true, build: writeAheadLog },
   bounds: {
     // Recovery, or the abort of a restarted client's transaction, comes before a truncation of the log.
     recoveryTicks: (setting) => retryTicks + 2 * truncationTicks(setting),

@@ -48,6 +48,14 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
   });
   afterAll(() => page?.close());
 
+  test('begins its first figure on the first screen', async () => {
+    const top = await page.$eval(
+      'figure.run',
+      (each) => each.getBoundingClientRect().top + scrollY,
+    );
+    expect(top).toBeLessThan(760);
+  });
+
   test('has each diagram of its README as a run, with a step for every row', async () => {
     await startFigures(page);
     expect(await textsOf(page, 'figure.still')).toEqual([]);

@@ -15,10 +15,11 @@ import {
 } from '../../../impl/schema-evolution/messages/compatibility.ts';
 import { cases } from '../../effort.ts';
 
-const colours = ['red', 'green', 'umber'];
+/** Two of them are also parts of the names of types. */
+const members = ['red', 'e', 'b'];
 const type = fc.oneof(
   fc.constantFrom('text' as const, 'number' as const, 'boolean' as const),
-  fc.subarray(colours, { minLength: 1 }),
+  fc.subarray(members, { minLength: 1 }),
 );
 const presence = fc.constantFrom('needed' as const, 'written' as const, 'optional' as const);
 const field = fc.record({ number: fc.integer({ min: 0, max: 3 }), type, presence });
@@ -75,7 +76,7 @@ test.each<[change: string, before: Field, after: Field, newReaders: string, oldR
   ],
   [
     'a choice is taken away',
-    { number: 1, ...needed, type: colours },
+    { number: 1, ...needed, type: members },
     { number: 1, ...needed, type: ['red'] },
     'f may have a value that is not expected',
     '',
@@ -83,7 +84,7 @@ test.each<[change: string, before: Field, after: Field, newReaders: string, oldR
   [
     'a choice is added',
     { number: 1, ...needed, type: ['red'] },
-    { number: 1, ...needed, type: colours },
+    { number: 1, ...needed, type: members },
     '',
     'f may have a value that is not expected',
   ],

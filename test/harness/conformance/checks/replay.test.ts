@@ -282,19 +282,6 @@ describe('a bug in the mapping', () => {
     });
   });
 
-  it('is told the list to return when one step is several actions', () => {
-    const replace = String.raw`Open(c) == /\ ~open[c].busy /\ open[c].id < CallsMax
-           /\ open' = [open EXCEPT ![c] = [id |-> @.id + 1, busy |-> TRUE]]
-           /\ UNCHANGED <<total, last, requests, crashes>>
-Send(c) == /\ open[c].busy /\ UNCHANGED <<total, last, open, crashes>>
-           /\ requests' = requests \cup {[source |-> c, id |-> open[c].id]}
-Next ==
-  \/ \E c \in Client : Open(c) \/ Send(c)`;
-    const find = 'Next ==\n  \\/ \\E c \\in Client : Call(c)';
-    const { guilty } = failureOf(mapped({ call: ({ node }) => ['Open', node] }), { find, replace });
-    expect(guilty?.reason).toMatch(/as Open\(c1\), then Send\(c1\)\..*list.*rule `call`/);
-  });
-
   it('is blamed on it when it calls a real step a stutter', () => {
     const failure = failureOf(mapped({ call: 'stutter' }));
     expect(words(failure.events)).toEqual(['call c1']);

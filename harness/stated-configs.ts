@@ -34,12 +34,8 @@ function statedIn(path: string, { recorded }: Model): readonly ModelConfig[] {
   };
   if (violation !== undefined)
     return [{ ...config, expect: { violation, ...(states && { states: Number(states) }) } }];
-  if (recorded === undefined)
-    throw new ProjectFileError(
-      `${path} says "EXPECT ok", so the model needs \`recorded\` for its counts`,
-    );
   // The counts are missing until `check --update` writes them.
-  const [distinct, generated, depth] = recorded.states?.[config.file] ?? [];
+  const [distinct, generated, depth] = recorded?.states?.[config.file] ?? [];
   return [{ ...config, expect: { verdict: 'ok', distinct, generated, depth } } as ModelConfig];
 }
 

@@ -86,6 +86,17 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     expect(await count({ reset }, () => add, { runs: 3, earlyTimersMax: 0 })).toMatch(verdict);
   });
 
+  test('a session that another one terminates ends in the same step', async () => {
+    const open = () => async () => {
+      const [victim, other] = [await connect(), await connect()];
+      const ended = new Promise((resolve) => victim.once('error', resolve));
+      await other.query('select pg_terminate_backend($1)', [Reflect.get(victim, 'processID')]);
+      await ended;
+      return (await other.query(increment)).rows[0].n;
+    };
+    expect(await count({ reset }, open, { runs: 8 })).toBe('[ok]');
+  });
+
   test('an atomic statement passes with many clients', async () => {
     expect(await count({ reset }, adding(increment), { clients: 4 })).toBe('[ok]');
   });

@@ -28,6 +28,8 @@ export interface Settings {
   superuser: string | undefined;
   /** The name of a timeout that the server or a client has set. */
   realTimeout: string | undefined;
+  /** Whether the code ends other sessions, which happens after its statement has returned. */
+  endsSessions?: boolean;
 }
 
 /** The codes of SSLRequest and GSSENCRequest. */
@@ -99,6 +101,7 @@ export class PostgresSession extends Session {
       const statements = batch.flatMap((one) => this.#statementOf(one) ?? []);
       const sql = statements.map((one) => one.sql).join('; ');
       this.#isListening ||= /\blisten\b/i.test(sql);
+      this.#settings.endsSessions ||= /\bpg_terminate_backend\b/i.test(sql);
       this.#settings.realTimeout ??= /\b(lock|statement|transaction|idle_in_\w+)_timeout/i.exec(
         message[0] === 0 ? String(message) : sql,
       )?.[0];
@@ -114,7 +117,8 @@ export class PostgresSession extends Session {
   }
 
   poll(): void {
-    this.#isPolling = this.#isListening && this.#isReady && !this.isUncommitted;
+    const mayGetNews = this.#isListening || this.#settings.endsSessions === true;
+    this.#isPolling = mayGetNews && this.#isReady && !this.isUncommitted;
     if (this.#isPolling) this.send(sync);
   }
 

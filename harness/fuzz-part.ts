@@ -2,12 +2,12 @@
 
 import { fuzz, seedOfProcess } from './conformance/checks/fuzz.ts';
 import { FuzzTally } from './conformance/fuzz/tally.ts';
-import { withStatedConfigs } from './stated-configs.ts';
 import type { Model } from './conformance/model/model.ts';
 import type { FuzzResult } from './conformance/result/fuzz-result.ts';
 import { defaultSeed } from './conformance/run/rounds.ts';
 import type { RandomOptions } from './parts.ts';
 import { loadFor, type ProjectPaths, reportOptionsOf } from './project-paths.ts';
+import { withStatedConfigs } from './stated-configs.ts';
 
 export const fuzzEvents = 10_000;
 

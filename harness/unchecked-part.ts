@@ -1,5 +1,5 @@
 /** The part of `verify --details` that shows what is not checked. It has no verdict. */
-import { withStatedConfigs } from './stated-configs.ts';
+
 import type { Model } from './conformance/model/model.ts';
 import { branchesTaken } from './conformance/mutants/branch-coverage.ts';
 import type { UncheckedResult, Unobserved } from './conformance/result/unchecked-result.ts';
@@ -7,6 +7,7 @@ import { comparedModules, moduleOfFile } from './conformance/unchecked/compared-
 import { unobservedIn } from './conformance/unchecked/unobserved.ts';
 import { sourceFilesOf, specSideOf } from './mutant-files.ts';
 import { loadFor, type ProjectPaths } from './project-paths.ts';
+import { withStatedConfigs } from './stated-configs.ts';
 
 /** `soakBounds` is left to the caller, which has the result of the soak. Throws what `replayModel` throws. */
 export async function uncheckedOf(

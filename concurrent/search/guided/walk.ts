@@ -2,7 +2,7 @@
  * The chooser of a guided run. As in the fuzzer of models, a phase is one disturbance, and then all that follows from it while a cut
  * holds some packets back. It chooses only among the scheduler's events, so timers fire in their order, and TCP stays ordered.
  */
-import { Losses } from './losses.ts';
+
 import { createRandom, type Random } from '../../../harness/conformance/run/random.ts';
 import type { Test } from '../../options.ts';
 import {
@@ -13,6 +13,7 @@ import {
   type Program,
 } from '../../run/events.ts';
 import { drawCut, isolating, straggling } from './cuts.ts';
+import { Losses } from './losses.ts';
 import { type Mix, mixOf } from './mix.ts';
 import { type Cut, isHost, noCut, type Packet, Packets, rank } from './packets.ts';
 

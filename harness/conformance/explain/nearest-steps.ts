@@ -1,9 +1,10 @@
 /** The steps that the spec allows from a state, ordered by their similarity to the step that the code took. */
-import type { IsOver } from '../shrink/investigation.ts';
+
 import type { Spec, State } from '../../tla/spec.ts';
 import { showAction } from '../mapping/dictionary.ts';
 import { differences, differingVariables } from '../mapping/difference.ts';
 import type { Forbidden } from '../mapping/session.ts';
+import type { IsOver } from '../shrink/investigation.ts';
 import { ifDefined } from './search-violation.ts';
 
 export interface Neighbour {

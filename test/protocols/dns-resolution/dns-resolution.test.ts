@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createWorld, played, type World, work } from '../../../harness/model-api.ts';
-import { type AuthorityProgram } from '../../../impl/dns-resolution/authority.ts';
+import type { AuthorityProgram } from '../../../impl/dns-resolution/authority.ts';
 import { emptyCache, store } from '../../../impl/dns-resolution/cache.ts';
 import { dnsResolution } from '../../../impl/dns-resolution/dns-resolution.ts';
 import { isWithin } from '../../../impl/dns-resolution/message.ts';

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import CachePolicy from 'http-cache-semantics';
 import { describe, expect, test } from 'vitest';
 import { receive } from '../../../impl/http-cache/cache.ts';
-import { type Cache } from '../../../impl/http-cache/cache-state.ts';
+import type { Cache } from '../../../impl/http-cache/cache-state.ts';
 import { httpCache } from '../../../impl/http-cache/http-cache.ts';
 import type { Request, Response } from '../../../impl/http-cache/message.ts';
 import { matches, mayStore, policyOf, varyOf } from '../../../impl/http-cache/policy.ts';

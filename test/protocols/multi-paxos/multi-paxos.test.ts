@@ -1,8 +1,9 @@
 /** The options of Multi-Paxos, a cluster of one, and the limit of its guarantee. */
-import type { World } from '../../../harness/simulation/world.ts';
+
 import { expect, test } from 'vitest';
 import { call, played, timer, work } from '../../../harness/conformance/model/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
+import type { World } from '../../../harness/simulation/world.ts';
 import { type MultiPaxosOptions, multiPaxos } from '../../../impl/multi-paxos/multi-paxos.ts';
 import { model } from '../../../models/multi-paxos/model.ts';
 import { brokenByChance } from '../../generated-history.ts';

@@ -69,7 +69,11 @@ export const soak = defineSoak({
   },
   runs: 6,
   ticks: 160,
-  stress: { build: readConsistency },
+  stress: {
+    extended: true,
+    build: readConsistency,
+    uncheckedOptions: { sessionsMax: 'that of Raft is listed, but replaced by that of the store' },
+  },
   bounds: {
     recoveryTicks: serviceTicks,
     failoverTicks: serviceTicks,

@@ -12,8 +12,10 @@ for (const model of models)
     },
   );
 
-test('every bundled model has a soak with stress runs', () => {
+test('every bundled model has a soak with all stress runs', () => {
   expect(
-    models.filter(({ soak }) => soak?.stress?.build === undefined).map(({ name }) => name),
+    models
+      .filter(({ soak }) => !(soak?.stress?.build && soak.stress.extended))
+      .map(({ name }) => name),
   ).toEqual([]);
 });

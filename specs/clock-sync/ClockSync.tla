@@ -19,7 +19,6 @@ CONSTANTS
     Error,        \* the error that a server states
     Drift,        \* the oscillator gains or loses at most 1 tick in Drift
     Slew,         \* slewing corrects 1 tick in Slew
-    MaxAge,       \* a sample may give way to a worse one this much newer
     MaxTime, MaxEpoch, MaxPoll,     \* bounds; MaxPoll is for each epoch
     None
 
@@ -120,6 +119,9 @@ IsCurrent(m) == m.epoch = epoch
 Steered(target) ==
     [since |-> local, target |-> target,
      offset |-> IF slew = None THEN target ELSE Correction]
+
+\* A sample may give way to a worse one that is this much newer.
+MaxAge == 240
 
 \* Sample x is too old, or contradicts the newer y.  Its server may have been
 \* wrong, and repaired since.

@@ -73,8 +73,8 @@ export type Message =
   | Register
   | Probe
   | CaughtUp
-  | Of<'Ping', object>
-  | Of<'Pong', object>
+  | Of<'Ping', { readonly reports: number }>
+  | Of<'Pong', { readonly reports: number }>
   | Retire
   | Retired;
 

@@ -144,7 +144,14 @@ function receive(server: Server, message: Message): ServerStep | undefined {
     case 'Ping':
       return {
         state: server,
-        effects: [send({ type: 'Pong', source: server.self, dest: server.master })],
+        effects: [
+          send({
+            type: 'Pong',
+            source: server.self,
+            dest: server.master,
+            reports: message.reports,
+          }),
+        ],
       };
     case 'Retire':
       return receiveRetire(server, { message }) ?? repeatRetired(server, message);

@@ -18,3 +18,15 @@ test.each([
   const { world } = timedRun(protocol, { events, delay: () => 1, until: 240 });
   expect(world.nodes.get('master')?.state).toMatchObject({ config: { chain } });
 });
+
+test('an answer from before a failure does not refute its report', () => {
+  const report = input('master', { type: 'Failed', server: 'b' });
+  for (let end = 121; end < 170; end += 2) {
+    const events = [crash('b'), restart('b'), report, crash('b'), report].map((event, n) => ({
+      at: Math.min(60 * n, end),
+      event,
+    }));
+    const { world } = timedRun(protocol, { events, delay: () => 3, until: 400 });
+    expect(world.nodes.get('master')?.state).toMatchObject({ config: { chain: ['a'] } });
+  }
+});

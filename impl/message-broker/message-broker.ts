@@ -58,12 +58,12 @@ export function messageBroker(parties: Parties): Protocol<MessageBrokerProgram> 
     checked,
     { ...parties, ...setting, numbersAtOnce: blockOf(numbersAtOnce) },
     {
-      fixed: ['partitions', 'broker', 'numbersAtOnce'],
+      fixed: ['partitions', 'broker', 'subscriptions', 'numbersAtOnce'],
+      growing: ['subscriptions'],
       changeable: [
         'producers',
         'consumers',
         'members',
-        'subscriptions',
         'receivesMax',
         'quota',
         'weights',

@@ -39,7 +39,7 @@ export function survivesOf({ uses }: Cluster): readonly (readonly string[])[] {
 }
 
 export const settings = defineSettings({
-  keptOptions: ['quota', 'receivesMax', 'consumers', 'members', 'subscriptions'],
+  keptOptions: ['quota', 'receivesMax', 'consumers', 'members'],
   histories: 84,
   draw: (fc) => drawCluster(fc, 'queues', 'topics'),
   scope: (cluster) => ({

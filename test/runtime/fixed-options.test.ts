@@ -152,9 +152,7 @@ test.each(Object.entries(recorded))(
       expect(protocol.options).toBeDefined();
       const ours = fixedOptionsOf({ protocol });
       expect(optionChanges(options, ours, protocol.options?.growing)).toBeUndefined();
-      // The broker compares its subscriptions with those in its own log, so that they can grow.
-      const guarded = [...Object.keys(ours), 'subscriptions'];
-      expect(guarded).toEqual(expect.arrayContaining(Object.keys(options)));
+      expect(Object.keys(ours)).toEqual(expect.arrayContaining(Object.keys(options)));
       expect(ours.tickMillis).toBe(options.tickMillis);
     }
   },

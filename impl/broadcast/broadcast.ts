@@ -27,7 +27,9 @@ export function broadcastGroup(
   const { nodes, window } = group;
   const setting: Setting = { ...defaults, fanout: nodes.length, reorderMax: window, ...group };
   const { fanout, inboxMax, gossipTicks, reorderMax } = setting;
-  checkPositive({ window, fanout, inboxMax, gossipTicks });
+  checkPositive({ window });
+  if (!(Math.min(fanout, inboxMax, gossipTicks) >= 1))
+    throw new RangeError('fanout, inboxMax and gossipTicks must be at least 1');
   checkNonNegative({ reorderMax });
   checkChoice('kind', setting.kind, ['best effort', 'reliable', 'uniform']);
   checkChoice('order', setting.order, ['fifo', 'causal']);

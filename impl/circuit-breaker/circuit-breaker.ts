@@ -2,7 +2,7 @@
 
 import { protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkDurations } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BreakerProgram, breakerProgram } from './breaker.ts';
@@ -20,7 +20,7 @@ export function circuitBreaker(
   clients: readonly NodeId[],
 ): Protocol<CircuitBreakerProgram> {
   const { breaker, service, limits, slowTicks, coolDownTicks, patienceTicks = Infinity } = setting;
-  checkPositive({ slowTicks, coolDownTicks, patienceTicks });
+  checkDurations({ slowTicks, coolDownTicks, patienceTicks });
   const programs = new Map<NodeId, CircuitBreakerProgram>([
     ...clients.map((client) => [client, clientProgram(setting)] as const),
     [breaker, breakerProgram(setting, noCircuits(limits))],

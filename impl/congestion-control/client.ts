@@ -3,9 +3,11 @@
  * It does not use the shared retrying client, because its retransmission is what the protocol teaches: it resends single packets,
  * within a window and after a timeout that it estimates from round trips.
  */
+
 import { completeOperation } from '../lib/client/complete.ts';
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
 import { cancelTimer, send as sendMessage, setTimer } from '../lib/effects.ts';
+import { withFallbackClock } from '../lib/fallback-clock.ts';
 import type { Bytes, GiveUp, NodeId, Outcome, Program, Step, Time } from '../protocol.ts';
 import type { Controller } from './controller.ts';
 import type { Effects, Message, Transferred } from './message.ts';
@@ -153,7 +155,7 @@ function end(
 export function clientProgram(controller: Controller, setting: ClientSetting): ClientProgram {
   const options = { ...setting, controller };
   const flow = newFlow(setting);
-  return {
+  const program: ClientProgram = {
     start: (self, records) => ({
       state: { self, connection: lastNumber(records), flow, open: undefined, now: 0 },
       effects: [],
@@ -170,4 +172,14 @@ export function clientProgram(controller: Controller, setting: ClientSetting): C
     // A part of the text may have arrived, so the next transfer opens a new connection.
     input: (state) => end({ ...state, flow }, { type: 'info', reason: 'gave up' }, options),
   };
+  const { clockTicks, tickMillis } = setting;
+  if (clockTicks === 0) return program;
+  return withFallbackClock(program, {
+    ticks: ({ now }: Client, timer) =>
+      Math.round(now / tickMillis) + (timer === 'beat' ? clockTicks : 0),
+    periodic: {
+      set: setTimer('beat', clockTicks),
+      fired: (state, time) => at(state, time, options),
+    },
+  });
 }

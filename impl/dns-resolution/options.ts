@@ -1,6 +1,6 @@
 /** The configuration of name resolution, its defaults and its validation. Durations are in seconds. */
 import { blockOf } from '../lib/client/request-numbers.ts';
-import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
+import { checkDurations, checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import type { NodeId } from '../protocol.ts';
 import { recordsMax } from './message.ts';
 
@@ -72,7 +72,8 @@ export function settingOf({ patience = 2, ...options }: Options): Setting {
   const { timeout, triesMax, secondTicks, questionsMax, refreshesMax, ttl, negativeTtl, staleMax } =
     setting;
   checkPositive({ refresh, retry, expire, batchMax, queriesMax });
-  checkPositive({ timeout, triesMax, secondTicks, questionsMax, refreshesMax });
+  checkDurations({ timeout, secondTicks });
+  checkPositive({ triesMax, questionsMax, refreshesMax });
   checkNonNegative({ ttl, negativeTtl, staleMax });
   if (!zones.has('')) throw new RangeError('the root, a zone with an empty name, needs a server');
   for (const [zone, servers] of zones) {

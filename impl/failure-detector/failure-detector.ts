@@ -37,8 +37,6 @@ export function failureDetector({ nodes, ...options }: DetectorOptions): Protoco
   const { beatTicks, windowBeats, numbers, doubtMax, helpers, copies, claimsMax } = setting;
   checkNonNegative({ doubtMax, helpers, copies, claimsMax });
   checkPositive({ incarnationMax: setting.incarnationMax });
-  if (nodes.length > 1 && setting.seeds.length === 0)
-    throw new RangeError('seeds must name a node');
   if (![beatTicks, windowBeats, numbers].every((it) => Number.isSafeInteger(it) && it >= 1))
     throw new RangeError('beatTicks, windowBeats and numbers must be whole, and at least 1');
   if (!setting.seeds.every((seed) => nodes.includes(seed)))

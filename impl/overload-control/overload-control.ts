@@ -3,7 +3,7 @@
 import { protocolOf } from '../lib/define-protocol.ts';
 import { withFallbackClock } from '../lib/fallback-clock.ts';
 import { withOptions } from '../lib/option-classes.ts';
-import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
+import { checkDurations, checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -51,11 +51,10 @@ function checkSetting({ stages, learning, renewTicks = 1, ...setting }: Setting)
   const { limit, lineMax, longWait, shortWait, beatTicks, patienceTicks } = setting;
   const { limitMax = limit, targetBeats = 0 } = learning ?? {};
   checkPositive({ stages: stages.length, limit, limitMax, lineMax, longWait, shortWait });
-  checkPositive({ beatTicks, renewTicks, patienceTicks });
+  checkDurations({ beatTicks, renewTicks, patienceTicks });
   checkNonNegative({ targetBeats });
   for (const { workTicks } of stages) checkNonNegative({ workTicks });
   if (shortWait > longWait) throw new RangeError('shortWait must not exceed longWait');
-  if (limit > limitMax) throw new RangeError('limit must not exceed limitMax');
   if (stages.reduce((sum, { workTicks }) => sum + workTicks, 0) >= patienceTicks)
     throw new RangeError('patienceTicks must exceed the workTicks of all stages');
 }

@@ -3,7 +3,7 @@
 import { protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
-import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
+import { checkDurations, checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BoardProgram, boardProgram } from './board.ts';
@@ -79,7 +79,8 @@ function checkOptions({
   ...options
 }: RolloutOptions): void {
   const { spare, bakeTicks, patienceTicks, errorPercentMax } = options;
-  checkPositive({ spare, patienceTicks, errorsMin });
+  checkPositive({ spare, errorsMin });
+  checkDurations({ patienceTicks });
   checkNonNegative({ bakeTicks });
   if (!(errorPercentMax >= 0 && errorPercentMax <= 100))
     throw new RangeError('errorPercentMax must be from 0 to 100');

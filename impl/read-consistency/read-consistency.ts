@@ -2,7 +2,7 @@
 
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkDurations, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { embeddedServer } from '../raft/embedded-server.ts';
@@ -61,11 +61,8 @@ export function readConsistency(
   if (new Set(nodes).size < nodes.length) throw new RangeError('two nodes have one name');
   checkSizes({ leaseTicks, keptMax: all.keptMax }, 0);
   checkSizes({ boundTicks, readsMax, sessionsMax, inFlightMax }, 1);
-  checkPositive({
-    attemptsMax: all.attemptsMax,
-    retryTicks: all.retryTicks,
-    epochMax: all.epochMax,
-  });
+  checkPositive({ attemptsMax: all.attemptsMax, epochMax: all.epochMax });
+  checkDurations({ retryTicks: all.retryTicks });
   const kept = Math.max(1, all.keptMax);
   const raft: RaftOptions = {
     keptEntries: kept,

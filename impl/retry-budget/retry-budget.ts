@@ -50,7 +50,8 @@ function checkPolicy(policy: Policy, workTicks: number): void {
   checkNonNegative({ tryTicks, wayTicks, pauseTicks, pauseTicksMax, retryCost, budgetMax });
   if (tryTicks <= wayTicks || tryTicks < wayTicks + workTicks)
     throw new RangeError('tryTicks must exceed wayTicks, by at least workTicks');
-  if (budgetMax < retryCost) throw new RangeError('budgetMax must be at least retryCost');
+  if (budgetMax > 0 && budgetMax < retryCost)
+    throw new RangeError('budgetMax must be at least retryCost, or 0 for no retries');
 }
 
 function checkHedging({ hedging, servers }: Setting): void {

@@ -7,7 +7,7 @@ import { blockOf } from '../lib/client/request-numbers.ts';
 import { setTimer } from '../lib/effects.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkDurations } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Protocol } from '../protocol.ts';
 import { type Setting, ticks } from './message.ts';
@@ -26,7 +26,7 @@ const retryTimer = setTimer('retry', ticks.retry);
 export function schemaEvolution(options: Options): Protocol<SchemaProgram> {
   const { store, runner, servers, retry = [retryTimer] } = options;
   const numbersAtOnce = blockOf(options.numbersAtOnce);
-  for (const { ticks } of retry) checkPositive({ 'the ticks of retry': ticks });
+  for (const { ticks } of retry) checkDurations({ 'the ticks of retry': ticks });
   const setting = { store, runner, servers, numbersAtOnce, retry };
   const [ofRunner, ofServer] = [runnerProgram(setting), serverProgram(setting)];
   const protocol: Protocol<SchemaProgram> = {

@@ -5,7 +5,7 @@
 
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkDurations } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Protocol } from '../protocol.ts';
 import type { Objective } from './burn-rate.ts';
@@ -21,7 +21,7 @@ export type SloAlertingProgram = CollectorProgram | HostProgram | EngineerProgra
 export function sloAlerting(setting: Setting): Protocol<SloAlertingProgram> {
   const { collector, hosts, engineers, services, error, pushTicks, beatTicks } = setting;
   if (!(error > 0 && error < 1)) throw new RangeError('error must be between 0 and 1');
-  checkPositive({ pushTicks, beatTicks });
+  checkDurations({ pushTicks, beatTicks });
   for (const objective of services.values()) if (objective) checkObjective(objective);
   const [ofCollector, ofHost] = [collectorProgram(setting), hostProgram(setting)];
   const ofEngineer = engineerProgram(setting);
@@ -43,14 +43,13 @@ export function sloAlerting(setting: Setting): Protocol<SloAlertingProgram> {
 }
 
 function checkObjective({ oneIn, requestsLeast, rules }: Objective): void {
-  checkPositive({ rules: rules.length });
+  if (!(oneIn > 0)) throw new RangeError('oneIn must be above 0');
   if (!(requestsLeast > 0)) throw new RangeError('requestsLeast must be above 0');
   for (const { burn, long, short } of rules) {
     if (![long, short].every(Number.isSafeInteger) || short < 1 || long < short)
       throw new RangeError(
         'windows must be whole numbers, and the short one at least 1 and at most the long one',
       );
-    if (!(burn > 0 && burn <= oneIn))
-      throw new RangeError('burn must be above 0 and at most oneIn, which a total outage reaches');
+    if (!(burn > 0)) throw new RangeError('burn must be above 0');
   }
 }

@@ -1,8 +1,12 @@
-/** The caches of http-cache and dns-resolution work, and their entries expire, where they are given no time. */
+/** Programs that read the clock work, and their cache entries expire, where they are given no time. */
+
 import { describe, expect, test } from 'vitest';
+import { timedRun } from '../../harness/model-api.ts';
+import { createWorld } from '../../harness/simulation/start.ts';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
 import { type Protocol, type Step, type Time, undeclaredTime } from '../../impl/protocol.ts';
+import { model as congestion } from '../../models/congestion-control/model.ts';
 
 /** Messages arrive at once, and a timer fires when the test says so. */
 function driverOf({ nodes, program }: Protocol, now: Time | undefined) {
@@ -72,4 +76,14 @@ describe.each([
       fire('ns2', 'refresh');
     }
   });
+});
+
+test('congestion-control completes a transfer in a protocol without readsClock', () => {
+  const protocol = { ...congestion.replay.protocol, readsClock: false };
+  const calls = congestion.replay
+    .workload(createWorld(protocol))
+    .filter(({ type }) => type === 'call');
+  const events = calls.slice(0, 1).map((event) => ({ at: 0, event }));
+  const { world } = timedRun(protocol, { events, delay: () => 1, until: 200 });
+  expect(world.history.map(({ outcome }) => outcome?.type)).toEqual(['ok']);
 });

@@ -147,7 +147,7 @@ class DriveRun {
         this.#finding ??= uncaught(kind, error);
       },
     });
-    const stop = watchTurns(defaultTimeoutMillis, () => describe(path));
+    const stop = watchTurns(control, defaultTimeoutMillis, () => describe(path));
     try {
       const driver = await this.#create(create);
       if (driver === undefined)

@@ -58,13 +58,18 @@ export function countTurn(): void {
 }
 
 /** Watches turns until the returned function is called. `describe` gives the steps so far. */
-export function watchTurns(millisMax: number, describe: () => string): () => void {
+export function watchTurns(
+  control: { outside(body: () => void): void },
+  millisMax: number,
+  describe: () => string,
+): () => void {
   start();
   Reflect.set(realProcess, Symbol.for(reportKey), () => {
     const headline = `[unknown] One turn has used ${millisMax} ms of processor time, and is at ${sourceLine() ?? 'an unknown line'}.`;
     const advice =
       'The process ends, because a loop cannot be stopped. If the code is only slow, raise timeoutMillis.';
-    writeSync(2, `${headline}\n${advice}\n\n${describe()}\n`);
+    // Inside the run, the text would be held back as a log.
+    control.outside(() => writeSync(2, `${headline}\n${advice}\n\n${describe()}\n`));
     // Test runners replace `process.exit`.
     realProcess.kill(pid, 'SIGKILL');
   });

@@ -4,7 +4,7 @@
  * protects them, it could have fallen between those. That order cannot be run, so the check cannot end in `ok`.
  */
 import fs from 'node:fs';
-import { basename, dirname } from 'node:path';
+import { basename, dirname, sep } from 'node:path';
 import { sourceLine, stackFrames, withoutOwn } from '../control/source-line.ts';
 import { unknown } from '../finding.ts';
 import type { Disk, Watcher } from './disk.ts';
@@ -17,13 +17,20 @@ interface Access {
   readonly isWrite: boolean;
   /** Two such accesses do not conflict, as when both append whole lines. */
   readonly commutes?: boolean;
+  /** It also applies to everything below the path. */
+  readonly isDeep?: boolean;
+}
+
+/** A path that a process has created exclusively, until it is removed. */
+interface Lock {
+  readonly path: string;
+  readonly holder: Process;
 }
 
 interface SystemCall {
   readonly name: string;
   readonly accesses: readonly Access[];
-  /** The paths that its process has created exclusively, and that still exist. */
-  readonly locks: readonly string[];
+  readonly locks: readonly Lock[];
   readonly stack: string;
 }
 
@@ -54,8 +61,11 @@ const createOrRemove = (path: string, commutes = false): Access[] => [
   ...write(path, 'existence', commutes),
   ...write(dirname(path), 'entries', true),
 ];
+const deep = (access: Access): Access => ({ ...access, isDeep: true });
+const covers = ({ path, isDeep }: Pick<Access, 'path' | 'isDeep'>, other: Access): boolean =>
+  path === other.path || (isDeep === true && other.path.startsWith(path + sep));
 const isSame = (one: Access, other: Access): boolean =>
-  one.path === other.path && one.aspect === other.aspect;
+  one.aspect === other.aspect && (covers(one, other) || covers(other, one));
 
 function opening(path: string, flags: number, existed: boolean): readonly Access[] {
   const commutes = (flags & (O_CREAT | O_EXCL)) === O_CREAT;
@@ -71,11 +81,11 @@ export class FileRaces implements Watcher {
   readonly #world: World;
   readonly #disk: Disk;
   readonly #settings: Settings;
-  readonly #holders = new Map<string, Process>();
+  readonly #locks = new Map<string, Lock>();
   #previous: Section | undefined;
   #current: Section | undefined;
-  /** The first call of the previous section with which the current one conflicts. */
-  #conflict: SystemCall | undefined;
+  /** The first call of the previous section with which the current one conflicts, without a common lock and with one. */
+  #conflicts: { unlocked?: SystemCall; locked?: SystemCall } = {};
 
   constructor(world: World, disk: Disk, settings: Settings) {
     this.#world = world;
@@ -87,9 +97,11 @@ export class FileRaces implements Watcher {
     const disk = this.#disk;
     const given = args[Number(/^(rename|copyFile|cp|link|symlink)$/.test(name))];
     const path = typeof given === 'number' ? disk.pathOf(given) : String(given);
-    const isIdempotent = name === 'mkdir' && Object(args[1]).recursive;
-    if (path === undefined || isIdempotent || /^(close|f(data)?sync|mkdtemp)$/.test(name))
+    if (path === undefined || /^(close|f(data)?sync|mkdtemp)$/.test(name)) return perform();
+    if (name === 'mkdir' && Object(args[1]).recursive) {
+      this.#add(name, [{ path, aspect: 'existence', isWrite: false, commutes: true }]);
       return perform();
+    }
     const existed = disk.has(path);
     let result: unknown;
     try {
@@ -103,14 +115,19 @@ export class FileRaces implements Watcher {
     }
     const flags = disk.flagsOf(name === 'open' ? result : given);
     if (name === 'open' ? flags & O_EXCL : /^(mkdir|link|symlink)$/.test(name))
-      this.#holders.set(path, this.#world.process);
-    this.#add(
-      name,
+      this.#locks.set(path, { path, holder: this.#world.process });
+    const accesses =
       name === 'open'
         ? opening(path, flags, existed)
-        : this.#accesses(name, args, { path, existed }),
+        : this.#accesses(name, args, { path, existed });
+    const isOfTree = /^(rm|rename|cp)$/.test(name);
+    this.#add(
+      name,
+      accesses.map((one) => (isOfTree && one.aspect !== 'entries' ? deep(one) : one)),
     );
-    if (/^(unlink|rm|rmdir|rename)$/.test(name)) this.#holders.delete(String(args[0]));
+    // A copy empties its target, and then fills it.
+    if (/^(copyFile|cp)$/.test(name)) this.#add('write', write(path, 'content').map(deep));
+    if (/^(unlink|rm|rmdir|rename)$/.test(name)) this.#locks.delete(String(args[0]));
     return result;
   }
 
@@ -129,7 +146,11 @@ export class FileRaces implements Watcher {
         ...write(path, 'content'),
       ];
     if (change.length > 0) return change;
-    if (/^(read|open)dir$/.test(name)) return read(path, 'existence', 'entries');
+    if (/^(read|open)dir$/.test(name))
+      return [
+        ...read(path, 'existence'),
+        { path, aspect: 'entries', isWrite: false, isDeep: Object(data).recursive },
+      ];
     if (/^(l?stat|readlink)$/.test(name)) return read(path, 'existence', 'identity', 'content');
     if (/^(read|fstat)/.test(name)) return read(path, 'content');
     if (!/write|truncate|utimes/.test(name)) return read(path, 'existence');
@@ -144,7 +165,7 @@ export class FileRaces implements Watcher {
     const call = {
       name,
       accesses,
-      locks: [...this.#holders].flatMap(([path, holder]) => (holder === process ? [path] : [])),
+      locks: [...this.#locks.values()].filter(({ holder }) => holder === process),
       stack: frames.filter((frame) => !/^\s*at async |[( ]node:/.test(frame)).join('\n'),
     };
     const { calls } = this.#section();
@@ -172,7 +193,7 @@ export class FileRaces implements Watcher {
       waitingSince < last.step &&
       (this.#settings.allowsDelays || elapsed - last.millis <= 1);
     this.#previous = isConcurrent ? last : undefined;
-    this.#conflict = undefined;
+    this.#conflicts = {};
     this.#current = { process, step, millis: elapsed, calls: [] };
     return this.#current;
   }
@@ -185,23 +206,28 @@ export class FileRaces implements Watcher {
       (this.#settings.deciding.has(call.stack) &&
         calls.some(({ accesses }) => accesses.some((one) => one.isWrite && isSame(one, access))));
     for (const other of calls) {
-      if (other.locks.some((path) => call.locks.includes(path))) continue;
-      const shared = other.accesses.find((one) =>
-        call.accesses.some(
-          (own) =>
-            isSame(one, own) && !(one.commutes && own.commutes) && (one.isWrite || mayWrite(own)),
-        ),
+      const common = other.locks.filter(({ path }) => call.locks.some((own) => own.path === path));
+      const shared = other.accesses.find(
+        (one) =>
+          !common.some(({ path }) => covers({ path, isDeep: true }, one)) &&
+          call.accesses.some(
+            (own) =>
+              isSame(one, own) && !(one.commutes && own.commutes) && (one.isWrite || mayWrite(own)),
+          ),
       );
       if (shared === undefined) continue;
-      this.#conflict ??= other;
-      if (this.#conflict === other) continue;
+      const kind = common.length > 0 ? 'locked' : 'unlocked';
+      this.#conflicts[kind] ??= other;
+      const conflict = this.#conflicts[kind];
+      // A lock protects two calls only if it was not released between them.
+      if (conflict === other || common.some((lock) => conflict.locks.includes(lock))) continue;
       const [first, second] = calls
-        .filter((one) => one === other || one === this.#conflict)
+        .filter((one) => one === other || one === conflict)
         .map(describe);
       this.#world.parts.recording.doubt ??= unknown(
         'not simulated',
         `The host ${this.#world.process.machine.name} could use ${excerpt(basename(shared.path))} between two synchronous calls of ${process!.machine.name}, ${first} and ${second}. ` +
-          'Lockstep cannot run that order. Use node:fs/promises there, or hold a lock around both.',
+          `Lockstep cannot run that order. ${/^(copyFile|cp)$/.test(conflict.name) ? 'Copy to a new name and rename it' : 'Use node:fs/promises there'}, or hold a lock around both.`,
       );
     }
   }

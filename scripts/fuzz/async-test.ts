@@ -45,6 +45,8 @@ export async function searchTest(
 ): Promise<Result> {
   // The standard output belongs to the report, and not to the logs of the code.
   process.stdout.write = process.stderr.write.bind(process.stderr);
+  // Nor is our parent the process manager, to which a service may report that it is ready.
+  delete process.send;
   const { runs: _, ...test } = (await locateTest(word)) as Options<unknown>;
   // In a checkout, that entry imports the sources of the TLA+ engine.
   if (

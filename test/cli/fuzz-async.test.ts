@@ -1,4 +1,5 @@
 /** `lockstep fuzz` of a test of async code. */
+import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -48,5 +49,20 @@ test('a corpus is refused, and so is a server that the processes would share', a
   expect(await fuzz("create: (env) => env.wrap('db', {}, { real: true })")).toMatchObject({
     status: 64,
     stderr: expect.stringContaining('add --jobs 1'),
+  });
+}, 240_000);
+
+test('a host that calls process.send and then loops is reported with its line', () => {
+  const text = `export const test = {
+    create: (env) => env.host('a', () => { process.send?.('ready'); for (;;); }),
+    calls: { recover: {} },
+    timeoutMillis: 3000,
+  };`;
+  writeFileSync(join(own.path, 'loop.ts'), text);
+  const args = [join(root, 'bin', 'lockstep.js'), 'fuzz', 'loop.ts', '--jobs', '1'];
+  expect(spawnSync(process.execPath, args, { cwd: own.path, encoding: 'utf8' })).toMatchObject({
+    status: 2,
+    stdout: expect.stringContaining('exited'),
+    stderr: expect.stringMatching(/One turn has used .* loop\.ts/),
   });
 }, 240_000);

@@ -106,6 +106,16 @@ describe('synchronous functions on one disk', () => {
     fs.writeFileSync(name, `${value}`);
     fs.renameSync(name, 'n');
   }
+  function locked<T>(body: () => T): T {
+    fs.writeFileSync('lock', '', { flag: 'wx' });
+    const result = body();
+    fs.rmSync('lock');
+    return result;
+  }
+  function store(name: string): void {
+    fs.mkdirSync('d/e', { recursive: true });
+    fs.writeFileSync(`d/e/${name}`, '');
+  }
 
   test.each(
     Object.entries<Act>({
@@ -115,6 +125,20 @@ describe('synchronous functions on one disk', () => {
       'a check and a creation': () => fs.existsSync('d') || fs.mkdirSync('d'),
       'a check and a removal': () => fs.existsSync('n') && fs.unlinkSync('n'),
       'a write beside a reader': (name) => (name === 'c1' ? add() : fs.promises.readFile('n')),
+      'a copy beside a reader': (name) =>
+        name === 'c1' ? [fs.writeFileSync(name, '1'), fs.copyFileSync(name, 'n')] : load(),
+      'a write in a folder that is removed': (name) =>
+        name === 'c1' ? store(name) : fs.rmSync('d', { recursive: true, force: true }),
+      'a folder that is moved beside a reader': (name) =>
+        name === 'c1' ? [store(name), fs.renameSync('d', 'old')] : fs.existsSync('d/e/c1'),
+      'a creation and a recursive listing': (name) => [
+        store(name),
+        fs.readdirSync('d', { recursive: true }),
+      ],
+      'a lock that is released between a read and a write'(name) {
+        const value = locked(load);
+        locked(() => replace(name, value + 1));
+      },
       'a line in two appends': (name) => [name, '\n'].map((part) => fs.appendFileSync('n', part)),
     }),
   )('%s gives unknown', async (_, act) => {
@@ -132,11 +156,12 @@ describe('synchronous functions on one disk', () => {
         fs.existsSync('d') || fs.mkdirSync('d', { recursive: true }),
       'a rename beside a reader': () => (name) =>
         name === 'c1' ? replace(name, load() + 1) : load(),
-      'a lock file': () => () => [
-        fs.writeFileSync('lock', '', { flag: 'wx' }),
-        add(),
-        fs.rmSync('lock'),
+      'a lock file': () => () => locked(add),
+      'a lock that is taken again for another file': () => (name) => [
+        locked(add),
+        locked(() => store(name)),
       ],
+      'files in a common folder': () => store,
       'a lock on a server': (env) => under(env.wrap('lock', ownLock()), add),
     }),
   )('%s passes', async (_, open) => {

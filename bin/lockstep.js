@@ -41,8 +41,8 @@ const { main } = await load();
 await main(process.argv);
 
 // Exit explicitly. Otherwise Node first finishes pending optimizations and collects garbage, or
-// waits for the sockets that the client library of a tested system has left open.
-if (program === 'check' || command === 'test-drive') {
+// waits for the sockets and timers that a test or its libraries have left open.
+if (program === 'check' || command === 'test-drive' || command === 'fuzz') {
   setImmediate(() => {
     if (process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
   });

@@ -66,3 +66,11 @@ test('a host that calls process.send and then loops is reported with its line', 
     stderr: expect.stringMatching(/One turn has used .* loop\.ts/),
   });
 }, 240_000);
+
+test('the command exits although the test has started a timer on import', () => {
+  const text = `setInterval(() => {}, 1000);
+    export const test = { create: () => ({ go() {} }), calls: { go: {} }, always: () => false };`;
+  writeFileSync(join(own.path, 'timer.ts'), text);
+  const args = [join(root, 'bin', 'lockstep.js'), 'fuzz', 'timer.ts', '--jobs', '1'];
+  expect(spawnSync(process.execPath, args, { cwd: own.path, timeout: 200_000 }).status).toBe(12);
+}, 240_000);

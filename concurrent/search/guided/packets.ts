@@ -22,7 +22,7 @@ const headBytes = 160;
 
 /** A tag in JSON, or else the first words: the method and path of HTTP, a command, or names of fields. */
 function typeOf({ bytes }: Route): string {
-  const head = bytes?.toString('latin1', 0, headBytes) ?? '';
+  const head = Buffer.from(bytes?.subarray(0, headBytes) ?? []).toString('latin1');
   return (
     /"(?:type|kind|t|op|method|cmd|command)":"([^"]+)"/.exec(head)?.[1] ??
     /^[A-Z]+ \/[a-z]*|^HTTP\S+ \d+/.exec(head)?.[0] ??

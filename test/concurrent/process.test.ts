@@ -35,8 +35,8 @@ test('the entry does not import the TLA+ engine statically', () => {
   const heavy = Object.keys(metafile.inputs).filter((path) =>
     /^harness\/(tla|conformance|simulation)/.test(path),
   );
-  // That file has the seeded generator, and imports nothing.
-  expect(heavy).toEqual(['harness/tla/modules/host.ts']);
+  // These files have the seeded generator, and import nothing else.
+  expect(heavy).toEqual(['harness/tla/modules/host.ts', 'harness/conformance/run/random.ts']);
 });
 
 test.runIf(isWhole)(

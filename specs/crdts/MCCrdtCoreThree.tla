@@ -6,7 +6,7 @@
 (***************************************************************************)
 EXTENDS MCCrdtCoreCode
 
-\* The code leaves out the deltas only for a silent peer, and here is none.
+\* The code omits the deltas only for a silent peer, which this scope lacks.
 StatesWithDeltas(r) == {StateFor(r, p) : p \in Peer(r)}
 
 HasUpdated(r) == \E t \in seen[r] : t[1] = r

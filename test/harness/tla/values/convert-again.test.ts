@@ -36,8 +36,19 @@ test('what is added to a set and has no value is refused with its place', () => 
 
 test('nested data has one value, whichever similar data came before it', () => {
   const around = (x: unknown): unknown[] => [
-    ...[[x], [x, x], { a: x }, { b: x }, { a: x, b: x }, { 0: x }, new Set([x]), new Set()],
-    ...[new Map([['a', x]]), new Map([[x, 0]]), new Map(), [], {}],
+    [x],
+    [x, x],
+    { a: x },
+    { b: x },
+    { a: x, b: x },
+    { 0: x },
+    new Set([x]),
+    new Set(),
+    new Map([['a', x]]),
+    new Map([[x, 0]]),
+    new Map(),
+    [],
+    {},
   ];
   const all = () => [0, 1].flatMap(around).flatMap(around);
   const others = all();

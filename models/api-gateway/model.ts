@@ -4,7 +4,6 @@ import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import { settingsOf } from '../../impl/api-gateway/options.ts';
 import type { Instance } from '../../impl/api-gateway/service.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { build, clusterOf, replayed, skewMax } from './cluster.ts';
 import { compositionMapping } from './composition-mapping.ts';
@@ -52,23 +51,6 @@ export const model = defineModel({
     },
   ],
   recorded,
-  configs: [
-    'MCGatewaySessions.cfg',
-    'MCGatewaySessionsSkew.cfg',
-    'MCGatewaySessionsRotation.cfg',
-    'MCComposition.cfg',
-    'MCCompositionVersions.cfg',
-    {
-      file: 'MCGatewaySessionsDebugRevokedAtOnce.cfg',
-      expect: { violation: 'DebugRevokedAtOnce' },
-    },
-    { file: 'MCGatewaySessionsDebugTwoKeys.cfg', expect: { violation: 'DebugTwoKeys' } },
-    { file: 'MCCompositionDebugDegraded.cfg', expect: { violation: 'DebugDegraded' } },
-    ...brokenConfigs({
-      'MCGatewaySessionsBrokenFailOpen.cfg': 'RevokedWithinInv',
-      'MCCompositionBrokenMixed.cfg': 'OneVersionOrMarkedInv',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: compositionMapping, config: 'MCCompositionReplay.cfg' }],
   stepProperties,

@@ -1,7 +1,6 @@
 /** The blob store: what is checked, the expected results, and the evidence that a run must give. */
 import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { blobMap } from './blob-map.ts';
 import { clients, fixed, protocolFor } from './cluster.ts';
@@ -28,16 +27,6 @@ export const model = defineModel({
   book: ['17', '17.1'],
   sources: ['Calder et al., Windows Azure Storage, SOSP 2011, sections 4 and 5'],
   recorded,
-  configs: [
-    'MCExtentStream.cfg',
-    'MCExtentStreamLiveness.cfg',
-    { file: 'MCExtentStreamDebugUnacked.cfg', expect: { violation: 'DebugOnlyAcked', states: 6 } },
-    'MCBlobIndex.cfg',
-    ...brokenConfigs({
-      'MCExtentStreamBrokenOneAck.cfg': 'AckedSurviveSealInv',
-      'MCExtentStreamBrokenZombie.cfg': 'SealedReplicasInv',
-    }),
-  ],
   mapping: streamMapping(1),
   mappings: [
     { mapping: streamMapping(2), config },

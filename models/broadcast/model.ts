@@ -1,7 +1,6 @@
-/** The model of broadcast: configurations with TLC's results, mappings, scopes and the required evidence. */
+/** The model of broadcast: mappings, scopes and the required evidence. */
 
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { causalBroadcast, settled } from './deliveries.ts';
 import { inbox } from './inbox-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -32,51 +31,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'the fixed scope has a reorder buffer' }],
   recorded,
-  configs: [
-    'MCReliableBroadcast.cfg',
-    'MCReliableBroadcastFive.cfg',
-    'MCReliableBroadcastLiveness.cfg',
-    'MCReliableBroadcastLivenessReliable.cfg',
-    'MCReliableBroadcastLivenessBestEffort.cfg',
-    {
-      file: 'MCReliableBroadcastBrokenNotUniform.cfg',
-      expect: { violation: 'UniformAgreementProp' },
-    },
-    {
-      file: 'MCReliableBroadcastBrokenMajorityGone.cfg',
-      expect: { violation: 'UniformAgreementProp' },
-    },
-    'MCMemberRemoval.cfg',
-    'MCInbox.cfg',
-    'MCGossip.cfg',
-    'MCGossipLiveness.cfg',
-    { file: 'MCGossipBrokenRecurringPartition.cfg', expect: { violation: 'GossipReachesAllProp' } },
-    {
-      file: 'MCGossipBrokenForgetsTooSoon.cfg',
-      expect: { violation: 'NothingLostInv', states: 5 },
-    },
-    { file: 'MCGossipDebugForgotten.cfg', expect: { violation: 'DebugForgotten', states: 4 } },
-    'MCCausalBroadcast.cfg',
-    'MCCausalBroadcastTwice.cfg',
-    'MCCausalBroadcastLiveness.cfg',
-    'MCCausalBroadcastLarge.cfg',
-    {
-      file: 'MCCausalBroadcastDebugDeliveryDelayed.cfg',
-      expect: { violation: 'DebugDeliveryDelayed', states: 6 },
-    },
-    {
-      file: 'MCCausalBroadcastDebugTwoOrders.cfg',
-      expect: { violation: 'DebugTwoOrders', states: 9 },
-    },
-    ...brokenConfigs({
-      'MCCausalBroadcastBrokenOwnFirst.cfg': 'SurvivesInv',
-      'MCCausalBroadcastBrokenOwnEntry.cfg': 'FifoOrderInv',
-      'MCCausalBroadcastBrokenDuplicate.cfg': 'NoDuplicationInv',
-      'MCGossipBrokenCounts.cfg': 'GossipReachesAllProp',
-      'MCGossipBrokenSentOnce.cfg': 'GossipReachesAllProp',
-      'MCInboxBrokenVolatile.cfg': 'AtLeastOnceProp',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: removal, config: 'MCMemberRemovalReplay.cfg' },

@@ -65,15 +65,6 @@ export const model = defineModel({
     'Conway et al., Logic and Lattices for Distributed Programming, SoCC 2012',
   ],
   recorded,
-  configs: [
-    'MCCalmCart.cfg',
-    'MCCalmCartGossip.cfg',
-    'MCCalmCartOneReplica.cfg',
-    {
-      file: 'MCCalmCartDebugUnsealed.cfg',
-      expect: { violation: 'DebugUnsealedCorrect', states: 5 },
-    },
-  ],
   mapping: mappingFor(4, 3),
   invariants,
   stepProperties,

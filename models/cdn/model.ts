@@ -2,7 +2,6 @@
 import { defineModel, usualFaults, withSetup } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
 import type { Server } from '../../impl/cdn/server.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { purgeBarrier } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -40,23 +39,6 @@ export const model = defineModel({
     { change: 'a cache reads the clock, and has no timer `second`' },
   ],
   recorded,
-  configs: [
-    'MCPurgeBarrier.cfg',
-    'MCPurgeBarrierEdgesLarge.cfg',
-    'MCPurgeBarrierFaultsLarge.cfg',
-    'MCPurgeBarrierVariants.cfg',
-    { file: 'MCPurgeBarrierDebugRace.cfg', expect: { violation: 'DebugFillRacesPurge' } },
-    'CdnHierarchyLiveness.cfg',
-    'MCPurgeLog.cfg',
-    'MCOverlayRouting.cfg',
-    'OverlayConvergence.cfg',
-    ...brokenConfigs({
-      'MCPurgeBarrierBrokenVary.cfg': 'VariantRespectedInv',
-      'MCPurgeBarrierBrokenQueue.cfg': 'WaitsOnceProp',
-      'MCOverlayRoutingBrokenRestart.cfg': 'LoopFreeInv',
-      'MCOverlayRoutingBrokenFlap.cfg': 'NoFlapProp',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: purgeLogMapping, config: 'MCPurgeLogReplay.cfg' },

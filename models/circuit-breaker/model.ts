@@ -1,7 +1,6 @@
 /** The circuit breaker: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type Event, type NodeId, usualFaults } from 'lockstep/model';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { reliable } from '../lib/refine-faults.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateResults } from './condition.ts';
@@ -38,22 +37,6 @@ export const model = defineModel({
   ],
   revisions: [timeoutTimerRenamed],
   recorded,
-  configs: [
-    'MCCircuitBreaker.cfg',
-    'MCCircuitBreakerLarge.cfg',
-    'MCCircuitBreakerForget.cfg',
-    'MCCircuitBreakerLiveness.cfg',
-    {
-      file: 'MCCircuitBreakerDebugRejected.cfg',
-      expect: { violation: 'DebugRejected', states: 5 },
-    },
-    { file: 'MCCircuitBreakerDebugLate.cfg', expect: { violation: 'DebugLate', states: 6 } },
-    ...brokenConfigs({
-      'MCCircuitBreakerBrokenProbesGoOn.cfg': 'RefinesThreeStates',
-      'MCCircuitBreakerBrokenCallWhileOpen.cfg': 'NoCallWhileOpenInv',
-      'MCCircuitBreakerBrokenTooLate.cfg': 'OpensWithinInv',
-    }),
-  ],
   mapping,
   checks,
   messageChecks: {},

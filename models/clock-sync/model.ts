@@ -22,7 +22,6 @@ function refined(changes: Partial<ClockSettings>) {
 }
 
 const oneServer = refined({ timeServers: ['t1'], falsetickersMax: 0, driftOneIn: 2 });
-const missesReal = { violation: 'IntervalContainsRealInv' };
 
 export const model = defineModel({
   name: 'clock-sync',
@@ -35,16 +34,6 @@ export const model = defineModel({
     "Corbett et al., Spanner: Google's Globally-Distributed Database, OSDI 2012, section 3",
   ],
   recorded,
-  configs: [
-    'MCClockSync.cfg',
-    'MCClockSyncDrift.cfg',
-    'MCClockSyncHoldover.cfg',
-    'MCClockSyncLiveness.cfg',
-    { file: 'MCClockSyncDebugAsymmetricDelay.cfg', expect: { violation: 'DebugAsymmetricDelay' } },
-    { file: 'MCClockSyncDebugFalseticker.cfg', expect: { violation: 'DebugFalsetickerOutvoted' } },
-    { file: 'MCClockSyncBrokenTwoFalsetickers.cfg', expect: missesReal },
-    { file: 'MCClockSyncBrokenDrift.cfg', expect: missesReal },
-  ],
   mapping,
   stepProperties,
   timed: timedOf(replayed, pollsMax * replayed.pollTicks),

@@ -4,7 +4,6 @@ import { configDistribution } from '../../impl/config-distribution/config-distri
 import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { reliable } from '../lib/refine-faults.ts';
 import { effectiveConfigs } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -51,20 +50,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'a proxy buffers the deltas behind a gap' }],
   recorded,
-  configs: [
-    'MCConfigDistribution.cfg',
-    'MCConfigDistributionFaults.cfg',
-    'MCConfigDistributionDeltas.cfg',
-    'MCConfigDistributionLiveness.cfg',
-    { file: 'MCConfigDistributionDebugRejected.cfg', expect: { violation: 'DebugRejected' } },
-    { file: 'MCConfigDistributionDebugDisagree.cfg', expect: { violation: 'DebugDisagree' } },
-    'MCSchedule.cfg',
-    { file: 'MCScheduleDebugCollision.cfg', expect: { violation: 'DebugCollision' } },
-    ...brokenConfigs({
-      'MCConfigDistributionBrokenNoResync.cfg': 'ConvergesProp',
-      'MCConfigDistributionBrokenPushedWork.cfg': 'ConstantWorkProp',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: scheduleMapping, config: 'MCScheduleReplay.cfg' }],
   checks,

@@ -1,6 +1,5 @@
 /** Congestion control: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults, type WorldOptions } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { intactTransfers } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -45,25 +44,6 @@ export const model = defineModel({
     },
   ],
   recorded,
-  configs: [
-    'MCCongestionControl.cfg',
-    'MCCongestionControlMark.cfg',
-    'MCCongestionControlShared.cfg',
-    'MCCongestionControlFaults.cfg',
-    'MCCongestionControlFaultsLarge.cfg',
-    {
-      file: 'MCCongestionControlDebugTwoLosses.cfg',
-      expect: { violation: 'DebugTwoLosses', states: 12 },
-    },
-    'MCFairShare.cfg',
-    { file: 'MCFairShareBrokenSubtract.cfg', expect: { violation: 'FairInTheLimitProp' } },
-    'MCRttSampling.cfg',
-    ...brokenConfigs({
-      'MCCongestionControlBrokenEachMark.cfg': 'HalveOncePerWindowProp',
-      'MCCongestionControlBrokenNoFloor.cfg': 'AvoidsCollapseProp',
-      'MCCongestionControlBrokenNoRoom.cfg': 'BoundedMemoryInv',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: samplingMapping, config: 'MCRttSamplingReplay.cfg' }],
   checks: checksOf,

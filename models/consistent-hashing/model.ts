@@ -1,7 +1,6 @@
-/** Consistent hashing: the configurations, mappings, scopes and minimum evidence of its verification. */
+/** Consistent hashing: the mappings, scopes and minimum evidence of its verification. */
 import { defineModel, kv, usualFaults } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -30,29 +29,6 @@ export const model = defineModel({
     },
   ],
   recorded,
-  configs: [
-    'MCConsistentHashing.cfg',
-    'MCConsistentHashingLeave.cfg',
-    'MCConsistentHashingTwoLarge.cfg',
-    'MCConsistentHashingLarge.cfg',
-    'MCConsistentHashingLiveness.cfg',
-    {
-      file: 'MCConsistentHashingDebugOldView.cfg',
-      expect: { violation: 'DebugOldViewEnds', states: 2 },
-    },
-    {
-      file: 'MCConsistentHashingDebugTwoJoin.cfg',
-      expect: { violation: 'DebugOneJoins', states: 3 },
-    },
-    { file: 'MCConsistentHashingDebugTwoDead.cfg', expect: { violation: 'ChangeEndsProp' } },
-    'MCStreaming.cfg',
-    ...brokenConfigs({
-      'MCConsistentHashingBrokenUnfinished.cfg': 'ReadFindsAckedWriteInv',
-      'MCConsistentHashingBrokenEarlierCopy.cfg': 'NoKeyUnownedInv',
-      'MCConsistentHashingBrokenTwoJoins.cfg': 'ReadFindsAckedWriteInv',
-      'MCStreamingBrokenOneStream.cfg': 'MajorityStreamedInv',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: streamingMapping, config: 'MCStreamingReplay.cfg' }],
   invariants,

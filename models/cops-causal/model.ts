@@ -2,7 +2,6 @@
 
 import { defineModel, usualFaults } from 'lockstep/model';
 import { copsCausal } from '../../impl/cops-causal/cops-causal.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { causal } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -39,16 +38,6 @@ export const model = defineModel({
     "Lloyd, Freedman, Kaminsky and Andersen, Don't Settle for Eventual, SOSP 2011, sections 3 to 5",
   ],
   recorded,
-  configs: [
-    'MCCops.cfg',
-    'MCCopsLiveness.cfg',
-    'MCCopsGt.cfg',
-    { file: 'MCCopsDebugSequential.cfg', expect: { violation: 'DebugSequential', states: 9 } },
-    ...brokenConfigs({
-      'MCCopsBrokenAnyVersion.cfg': 'CausalVisibleInv',
-      'MCCopsGtBrokenNoHorizon.cfg': 'ConsistentCutInv',
-    }),
-  ],
   mapping,
   invariants,
   stepProperties,

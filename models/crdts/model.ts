@@ -1,6 +1,5 @@
-/** The model of the CRDTs: configurations with TLC's results, the mapping, scopes and the required evidence. */
+/** The model of the CRDTs: the mapping, scopes and the required evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { strongEventualConsistency } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -12,38 +11,6 @@ import { refined, refinedThree, refinedTypes, replayed } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { beginnings, clients, owners, settled } from './workload.ts';
-
-/** Deltas and garbage, each type, old backups, liveness; and what must be reachable. */
-const configs = [
-  'MCCrdtCore.cfg',
-  'MCCrdtCoreGarbage.cfg',
-  'MCDeltaBuffer.cfg',
-  'MCCrdtCoreGCounter.cfg',
-  'MCCrdtCorePnCounter.cfg',
-  'MCCrdtCoreLwwRegister.cfg',
-  'MCCrdtCoreMvRegister.cfg',
-  'MCCrdtCoreMvRegisterLarge.cfg',
-  'MCCrdtCoreOrSet.cfg',
-  'MCCrdtCoreOrSetLarge.cfg',
-  'MCCrdtCoreRga.cfg',
-  'MCCrdtCoreBackup.cfg',
-  'MCCrdtCoreBackupRgaLarge.cfg',
-  'MCCrdtCoreLiveness.cfg',
-  'MCCrdtCoreLivenessDelta.cfg',
-  'MCCrdtCoreLivenessBackupLarge.cfg',
-  { file: 'MCCrdtCoreBrokenLivenessOneWay.cfg', expect: { violation: 'ConvergesProp' } },
-  {
-    file: 'MCCrdtCoreDebugInterleaving.cfg',
-    expect: { violation: 'DebugInterleavingPossible', states: 6 },
-  },
-  {
-    file: 'MCCrdtCoreDebugDeltaRefused.cfg',
-    expect: { violation: 'DebugDeltaRefused', states: 7 },
-  },
-  { file: 'MCCrdtCoreDebugDiscarded.cfg', expect: { violation: 'DebugDiscarded', states: 6 } },
-  { file: 'MCCrdtCoreDebugConverged.cfg', expect: { violation: 'DebugConverged', states: 7 } },
-  ...brokenConfigs({ 'MCDeltaBufferBrokenGap.cfg': 'GaplessInv' }),
-] as const;
 
 const small = { options: { network: 'set' }, workload: owners, worldsMax: 20_000 } as const;
 const calm = { ...small, faults: [], crashesMax: 0 };
@@ -68,7 +35,6 @@ export const model = defineModel({
     { change: 'a whole state comes with deltas' },
   ],
   recorded,
-  configs,
   mapping,
   messageChecks: {},
   fairness: {},

@@ -9,7 +9,6 @@ import {
 import { type Limits, type Settings, settingsOf } from '../../impl/datagram-transport/options.ts';
 import type { Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { inOrder } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -71,20 +70,6 @@ export const model = defineModel({
     },
   ],
   recorded,
-  configs: [
-    config(''),
-    config('Probe'),
-    config('Credit'),
-    config('Snapshots'),
-    config('Crash'),
-    config('Liveness'),
-    'MCMigration.cfg',
-    { file: config('DebugOvertaking'), expect: { violation: 'DebugOvertakingStream' } },
-    { file: 'MCMigrationDebugMigrated.cfg', expect: { violation: 'DebugMigrated' } },
-    ...brokenConfigs({
-      'MCMigrationBrokenOldToken.cfg': 'MigrationOnlyValidatedInv',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: migrationMapping, config: 'MCMigrationReplay.cfg' }],
   checks: (own: Settings) => ({

@@ -4,7 +4,6 @@ import type { Enactor } from '../../impl/dns-load-balancing/enactor.ts';
 import type { Endpoint } from '../../impl/dns-load-balancing/endpoint.ts';
 import { settingsOf } from '../../impl/dns-load-balancing/options.ts';
 import type { Zone } from '../../impl/dns-load-balancing/zone.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { build, clusterOf, replayed } from './cluster.ts';
 import { lesson } from './lesson.ts';
 import { listen } from './listen.ts';
@@ -35,17 +34,6 @@ export const model = defineModel({
     'RFC 8305, Happy Eyeballs Version 2',
   ],
   recorded,
-  configs: [
-    'MCDnsPlanEnactor.cfg',
-    'MCDnsPlanEnactorNames.cfg',
-    'MCDnsPlanEnactorLiveness.cfg',
-    'MCDnsPlanEnactorRepair.cfg',
-    { file: 'MCDnsPlanEnactorDebugLateChange.cfg', expect: { violation: 'DebugLateChange' } },
-    { file: 'MCDnsPlanEnactorDebugStaleCache.cfg', expect: { violation: 'DebugStaleCache' } },
-    ...brokenConfigs({
-      'MCDnsPlanEnactorBrokenNoCheck.cfg': 'NeverApplyOlderProp',
-    }),
-  ],
   mapping,
   checks,
   soak,

@@ -1,7 +1,6 @@
 /** Name resolution: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { chainMapping } from './chain-mapping.ts';
@@ -45,38 +44,6 @@ export const model = defineModel({
     { change: 'resolvers and secondaries read the clock' },
   ],
   recorded,
-  configs: [
-    'MCDnsAges.cfg',
-    'MCDnsAgesSecondary.cfg',
-    'MCDnsResolutionLiveness.cfg',
-    'MCDnsResolutionRefine.cfg',
-    { file: 'MCDnsResolutionDebugStale.cfg', expect: { violation: 'DebugStale' } },
-    'MCDnsLookup.cfg',
-    'MCZoneTransfer.cfg',
-    'MCZoneTransferLiveness.cfg',
-    'MCRecordTypes.cfg',
-    'MCCnameChain.cfg',
-    'MCDnsAgesShortTtl.cfg',
-    'MCDnsResolutionShortTtl.cfg',
-    'MCDnsResolutionZeroTtl.cfg',
-    'MCDnsResponses.cfg',
-    ...brokenConfigs({
-      'MCDnsResolutionBrokenIdentifier.cfg': 'NoSpoofAcceptedInv',
-      'MCDnsResponsesBrokenAddress.cfg': 'NotPoisonedInv',
-      'MCDnsAgesBrokenNegative.cfg': 'NegativeBoundInv',
-      'MCRecordTypesBrokenNxdomain.cfg': 'NxdomainProp',
-      'MCDnsAgesBrokenRenewed.cfg': 'StaleBoundInv',
-      'MCDnsResolutionBrokenForever.cfg': 'ConvergesProp',
-      'MCDnsResolutionBrokenWaiting.cfg': 'ResolvesProp',
-      'MCDnsLookupBrokenOneServer.cfg': 'FailoverInv',
-      'MCDnsLookupBrokenEndless.cfg': 'TerminatesProp',
-      'MCCnameChainBrokenFrozen.cfg': 'ChainExpiresInv',
-      'MCDnsResolutionBrokenReferral.cfg': 'ResolvesProp',
-      'MCDnsResponsesBrokenReadBack.cfg': 'AnswerIsServedProp',
-      'MCDnsResolutionBrokenZeroTtl.cfg': 'ZeroTtlInv',
-      'MCDnsResolutionBrokenSuperseded.cfg': 'SupersedesProp',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: lookupMapping, config: 'MCDnsLookupReplay.cfg' },

@@ -1,4 +1,4 @@
-/** The model of the Dynamo store: configurations with TLC's results, mappings, scopes and the required evidence. */
+/** The model of the Dynamo store: mappings, scopes and the required evidence. */
 
 import { defineModel, usualFaults, type World } from 'lockstep/model';
 import { mapsSorted } from '../lib/revisions.ts';

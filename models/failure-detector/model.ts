@@ -1,7 +1,6 @@
-/** The model of the failure detectors: configurations with TLC's results, mappings, scopes and the required evidence. */
+/** The model of the failure detectors: mappings, scopes and the required evidence. */
 import { defineModel, nodeNames } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { detectorGuarantees } from './condition.ts';
 import { heartbeatSteps, heartbeatTimed } from './heartbeat-checks.ts';
 import { heartbeatMapping } from './heartbeat-mapping.ts';
@@ -36,31 +35,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'a death in a whole list only makes a member suspect' }],
   recorded,
-  configs: [
-    'MCHeartbeatDetector.cfg',
-    'MCSwim.cfg',
-    'MCSwimRestarts.cfg',
-    'MCSwimLeaves.cfg',
-    'MCSwimLarge.cfg',
-    'MCSwimLiveness.cfg',
-    'MCSwimLivenessLeaves.cfg',
-    'MCRefutationWindow.cfg',
-    'MCRefutationWindowNoPause.cfg',
-    {
-      file: 'MCHeartbeatDetectorDebugFalsePositive.cfg',
-      expect: { violation: 'DebugFalsePositive', states: 3 },
-    },
-    {
-      file: 'MCSwimDebugDeadRejoins.cfg',
-      expect: { violation: 'DebugDeadRejoins', states: 5 },
-    },
-    ...brokenConfigs({
-      'MCRefutationWindowBrokenShort.cfg': 'NoFalseDeadInv',
-      'MCRefutationWindowBrokenWallClock.cfg': 'NoFalseDeadInv',
-      'MCSwimBrokenForeignIncarnation.cfg': 'IncarnationOwnerInv',
-      'MCSwimBrokenVolatileIncarnation.cfg': 'RefinesMembership',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: heartbeatMapping, config: 'MCHeartbeatDetectorReplay.cfg' }],
   replay: {

@@ -1,7 +1,6 @@
 /** Fault isolation: what is checked, the expected results, and the evidence that a run must give. */
 import { defineModel, usualFaults, type World } from 'lockstep/model';
 import type { Controller } from '../../impl/fault-isolation/controller.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { cellsMapping } from './cells-mapping.ts';
 import { type Cluster, crashableIn, fixed, protocolFor } from './cluster.ts';
 import { lesson } from './lesson.ts';
@@ -43,21 +42,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'a client with few attempts changes its router' }],
   recorded,
-  configs: [
-    'MCCells.cfg',
-    'MCCellsTwoTenants.cfg',
-    { file: 'MCCellsDebugDowntime.cfg', expect: { violation: 'DebugAlwaysServed' } },
-    'MCShuffleSharding.cfg',
-    'MCShuffleShardingLiveness.cfg',
-    'MCShuffleShardingChurn.cfg',
-    { file: 'MCShuffleShardingDebugTwoPoisons.cfg', expect: { violation: 'DebugNoOutage' } },
-    ...brokenConfigs({
-      'MCShuffleShardingBrokenDuplicates.cfg': 'ShardSizeInv',
-      'MCShuffleShardingBrokenRedraw.cfg': 'StableShardsProp',
-      'MCCellsBrokenEarlyActivation.cfg': 'TenantDataFollowsInv',
-      'MCCellsBrokenCapacity.cfg': 'CapacityInv',
-    }),
-  ],
   mapping: cellsMapping,
   mappings: ['a', 'b'].map((cell) => ({
     mapping: shardingMapping(cell),

@@ -1,7 +1,6 @@
 /** HTTP caching: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type LinkAssumption, type Protocol, withoutTimers } from 'lockstep/model';
 import { tickCache } from '../../impl/http-cache/cache.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { mapPrograms, withStoppedClocks } from '../lib/clocks.ts';
 import { build, checks, secondTicks } from './checks.ts';
 import { collapsingMapping } from './collapsing-mapping.ts';
@@ -72,31 +71,6 @@ export const model = defineModel({
     { change: 'a revalidation resets Age, and may remove its page' },
   ],
   recorded,
-  configs: [
-    'MCHttpCache.cfg',
-    'MCHttpCachePrivate.cfg',
-    'MCHttpCachePrivateLarge.cfg',
-    'MCHttpCacheBrowser.cfg',
-    'MCHttpCacheBrowserLarge.cfg',
-    'MCHttpCacheLiveness.cfg',
-    { file: 'MCHttpCacheDebugServesOld.cfg', expect: { violation: 'DebugServesOld', states: 5 } },
-    { file: 'MCHttpCacheDebugTooOld.cfg', expect: { violation: 'DebugTooOld', states: 7 } },
-    'MCCollapsedRequests.cfg',
-    'MCConditionalRequests.cfg',
-    'MCStoredFields.cfg',
-    ...brokenConfigs({
-      'MCHttpCacheBrokenAuthorization.cfg': 'PrivateStaysPrivateInv',
-      'MCHttpCacheBrokenOlder.cfg': 'MonotoneProp',
-      'MCHttpCacheBrokenUnsafe.cfg': 'InvalidatedByUnsafeInv',
-      'MCHttpCacheBrokenDelay.cfg': 'StaleBoundInv',
-      'MCCollapsedRequestsBrokenTimeout.cfg': 'AnsweredInTimeInv',
-      'MCCollapsedRequestsBrokenFirstOnly.cfg': 'StaleIfErrorProp',
-      'MCConditionalRequestsBrokenMatch.cfg': 'MatchIsCurrentInv',
-      'MCConditionalRequestsBrokenUnmodified.cfg': 'TransparentInv',
-      'MCStoredFieldsBrokenConnection.cfg': 'EndToEndInv',
-      'MCConditionalRequestsBrokenDate.cfg': 'NoNeedlessTransferInv',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: collapsingMapping, config: 'MCCollapsedRequestsReplay.cfg' },

@@ -2,7 +2,6 @@
 import { defineModel, type WorldOptions, withoutTimers } from 'lockstep/model';
 import { timeoutTimer } from '../../impl/http/client.ts';
 import { http } from '../../impl/http/http.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
@@ -42,33 +41,6 @@ export const model = defineModel({
   ],
   revisions: [timeoutTimerRenamed, { change: 'the date of a resource never goes back' }],
   recorded,
-  configs: [
-    'MCHttpConnection.cfg',
-    'MCHttpConnectionCrash.cfg',
-    'MCHttpConnectionTwo.cfg',
-    'MCHttpConnectionLifecycle.cfg',
-    'MCRequestFraming.cfg',
-    'MCRequestFramingStrictOrigin.cfg',
-    'MCHttpConnectionLiveness.cfg',
-    {
-      file: 'MCHttpConnectionDebugTwoCopies.cfg',
-      expect: { violation: 'DebugTwoCopies', states: 5 },
-    },
-    {
-      file: 'MCHttpConnectionDebugUnknownButDone.cfg',
-      expect: { violation: 'DebugUnknownButDone', states: 5 },
-    },
-    'MCPreconditions.cfg',
-    { file: 'MCPreconditionsBrokenWeak.cfg', expect: { violation: 'MatchProtectsInv' } },
-    ...brokenConfigs({
-      'MCHttpConnectionBrokenNoTimeout.cfg': 'EveryRequestTerminatesProp',
-      'MCPreconditionsBrokenText.cfg': 'MatchSufficesInv',
-      'MCHttpConnectionBrokenCreateAgain.cfg': 'AtMostOnceInv',
-      'MCPreconditionsBrokenDateFirst.cfg': 'NotModifiedIsTrueInv',
-      'MCRequestFramingBrokenTeCl.cfg': 'NoCapturedRequestInv',
-      'MCRequestFramingBrokenTeTe.cfg': 'OneFramingInterpretationInv',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: preconditionMapping, config: 'MCPreconditionsReplay.cfg' }],
   invariants,

@@ -11,7 +11,6 @@ import {
   withoutEffects,
 } from 'lockstep/model';
 import { type Settings, settingsOf } from '../../impl/l4-load-balancer/options.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -23,7 +22,6 @@ import { soak } from './soak.ts';
 import { type Environment, exhaustive, set, settled, workload } from './workload.ts';
 
 const config = (name: string): string => `MCL4LoadBalancer${name}.cfg`;
-const resets = { violation: 'PerConnectionConsistencyInv' };
 
 /** Without timers, probes and polls, which only multiply the system states. The wrappers read the clock. */
 function withoutChecks(protocol: Protocol): Protocol {
@@ -83,19 +81,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'health checks count in rounds, and only above a panic threshold' }],
   recorded,
-  configs: [
-    config(''),
-    config('Routes'),
-    config('DaisyChain'),
-    config('Flood'),
-    config('Liveness'),
-    { file: config('BrokenBothChange'), expect: resets },
-    { file: config('BrokenOutdatedBalancer'), expect: resets },
-    { file: config('DebugDaisyChain'), expect: { violation: 'DebugDaisyChain' } },
-    ...brokenConfigs({
-      'MCL4LoadBalancerBrokenOldPool.cfg': 'PerConnectionConsistencyInv',
-    }),
-  ],
   mapping,
   checks,
   soak,

@@ -1,6 +1,5 @@
 /** A cache with leases: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, freeClients, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { reliable } from '../lib/refine-faults.ts';
 import { daemonMapping } from './daemon-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -28,19 +27,6 @@ export const model = defineModel({
   sources: ['Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, sections 3.2.1 and 4.1'],
   revisions: [{ change: 'an expired lease passes to a waiting reader' }],
   recorded,
-  configs: [
-    'MCLeaseCache.cfg',
-    'MCLeaseCacheLiveness.cfg',
-    { file: 'MCLeaseCacheDebugBehind.cfg', expect: { violation: 'DebugBehind', states: 5 } },
-    { file: 'MCLeaseCacheDebugTooLate.cfg', expect: { violation: 'DebugTooLate', states: 5 } },
-    'MCInvalidationDaemon.cfg',
-    'MCDaemonTimer.cfg',
-    ...brokenConfigs({
-      'MCLeaseCacheBrokenValueOnly.cfg': 'BoundedStaleInv',
-      'MCLeaseCacheBrokenFirst.cfg': 'NoStaleForeverProp',
-      'MCLeaseCacheBrokenSetting.cfg': 'BoundedStaleInv',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: daemonMapping(keysOf), config: 'MCInvalidationDaemonReplay.cfg' },

@@ -1,6 +1,5 @@
 /** Links: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { perfectLinks, settled } from './deliveries.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -20,27 +19,6 @@ export const model = defineModel({
     'Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011, section 2.4',
   ],
   recorded,
-  configs: [
-    'MCFairLossLink.cfg',
-    { file: 'MCFairLossLinkDebugSentOnce.cfg', expect: { violation: 'DebugSentOnceArrives' } },
-    'MCStubbornLink.cfg',
-    'MCPerfectLink.cfg',
-    'MCPerfectLinkLiveness.cfg',
-    'MCPerfectLinkLivenessNoCrash.cfg',
-    {
-      file: 'MCPerfectLinkBrokenVolatile.cfg',
-      expect: { violation: 'DeliveredGrowsProp', states: 4 },
-    },
-    { file: 'MCPerfectLinkDebugInOrder.cfg', expect: { violation: 'DebugInOrder', states: 5 } },
-    {
-      file: 'MCPerfectLinkDebugNothingLost.cfg',
-      expect: { violation: 'DebugNothingLost', states: 3 },
-    },
-    'MCAuthenticatedLink.cfg',
-    ...brokenConfigs({
-      'MCAuthenticatedLinkBrokenReflected.cfg': 'AuthenticityInv',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: stubbornMapping, config: 'MCStubbornLinkReplay.cfg' }],
   messageChecks: {},

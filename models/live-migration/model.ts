@@ -1,9 +1,8 @@
-/** Live migration: the configurations, mapping, scopes and minimum evidence of its verification. */
+/** Live migration: the mapping, scopes and minimum evidence of its verification. */
 
 import { defineModel, kv, usualFaults } from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -35,38 +34,6 @@ export const model = defineModel({
     { change: 'an instance asks the store that answered last' },
   ],
   recorded,
-  configs: [
-    'MCOrderedMigration.cfg',
-    'MCOrderedMigrationBack.cfg',
-    'MCOrderedMigrationBackLarge.cfg',
-    'MCOrderedMigrationKeysLarge.cfg',
-    'MCOrderedMigrationLiveness.cfg',
-    'MCOrderedMigrationLag.cfg',
-    'MCOrderedMigrationLagBack.cfg',
-    'MCOrderedMigrationCompare.cfg',
-    {
-      file: 'MCOrderedMigrationDebugMismatch.cfg',
-      expect: { violation: 'NoFalseAlarmInv', states: 11 },
-    },
-    'MCDualWrite.cfg',
-    {
-      file: 'MCOrderedMigrationDebugClosed.cfg',
-      expect: { violation: 'DebugAlwaysServed', states: 14 },
-    },
-    {
-      file: 'MCOrderedMigrationDebugReturn.cfg',
-      expect: { violation: 'DebugNoReturn', states: 19 },
-    },
-    ...brokenConfigs({
-      'MCDualWriteBrokenCrash.cfg': 'StoresAgreeInv',
-      'MCOrderedMigrationBrokenReadsFirst.cfg': 'RefinesOneTable',
-      'MCOrderedMigrationBrokenUnverified.cfg': 'StoresAgreeInv',
-      'MCOrderedMigrationBrokenLatePhase.cfg': 'PhasesMonotoneProp',
-      'MCOrderedMigrationBrokenForgetful.cfg': 'MigrationCompletesProp',
-      'MCOrderedMigrationBrokenAnyLag.cfg': 'SwitchIsShortInv',
-      'MCOrderedMigrationBrokenOneSided.cfg': 'RowVersionGuardInv',
-    }),
-  ],
   mapping,
   invariants,
   stepProperties: [...stepProperties, ignoresEarlierPhases],

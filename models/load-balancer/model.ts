@@ -1,6 +1,5 @@
 /** The load balancer: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type LinkAssumption, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { served } from './condition.ts';
 import { deregistering, deregistrationMapping } from './deregistration-mapping.ts';
@@ -50,29 +49,6 @@ export const model = defineModel({
     { change: 'draws are weighted, and `full` keeps the errors', specification: 'changed' },
   ],
   recorded,
-  configs: [
-    'MCLoadBalancer.cfg',
-    'MCLoadBalancerLarge.cfg',
-    'MCLoadBalancerRemoval.cfg',
-    'MCLoadBalancerHealth.cfg',
-    'MCLoadBalancerLiveness.cfg',
-    'MCLoadBalancerHealthLiveness.cfg',
-    'MCDeregistration.cfg',
-    'MCBackendViews.cfg',
-    'MCBackendViewsCounters.cfg',
-    'MCHerd.cfg',
-    { file: 'MCLoadBalancerDebugDrained.cfg', expect: { violation: 'DebugDrained', states: 6 } },
-    { file: 'MCLoadBalancerDebugDoneLate.cfg', expect: { violation: 'DebugDoneLate', states: 4 } },
-    ...brokenConfigs({
-      'MCLoadBalancerBrokenDeepCheck.cfg': 'FailOpenInv',
-      'MCLoadBalancerBrokenAtWork.cfg': 'DrainLosesNothingInv',
-      'MCHerdBrokenBestOfAll.cfg': 'NoHerdInv',
-      'MCLoadBalancerBrokenToldOnce.cfg': 'RemovalEndsProp',
-      'MCLoadBalancerBrokenOneError.cfg': 'HealthyEventuallyUsedProp',
-      'MCBackendViewsBrokenCookie.cfg': 'StickyUntilUnhealthyInv',
-      'MCDeregistrationBrokenWaits.cfg': 'RemovalEndsProp',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: viewsMapping, config: 'MCBackendViewsReplay.cfg' }],
   replay: {

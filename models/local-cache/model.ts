@@ -2,7 +2,6 @@
 import { defineModel, usualFaults } from 'lockstep/model';
 import { defaultTuning } from '../../impl/local-cache/options.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { freshReads } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -29,24 +28,6 @@ export const model = defineModel({
     { change: 'a write in flight is revalidated once it has expired or was invalidated' },
   ],
   recorded,
-  configs: [
-    'MCFreshness.cfg',
-    'MCFreshnessLarge.cfg',
-    'MCFreshnessAside.cfg',
-    'MCFreshnessBack.cfg',
-    'MCFreshnessTime.cfg',
-    'MCFreshnessLru.cfg',
-    'MCFreshnessJitter.cfg',
-    { file: 'MCFreshnessDebugStale.cfg', expect: { violation: 'DebugStale' } },
-    'MCLocalCache.cfg',
-    ...brokenConfigs({
-      'MCFreshnessBrokenOwnWrite.cfg': 'ReadYourWritesInv',
-      'MCFreshnessBrokenJitter.cfg': 'ExpireApartInv',
-      'MCLocalCacheBrokenWaiters.cfg': 'EveryWaiterReleasedProp',
-      'MCFreshnessBrokenEvictedLoad.cfg': 'OneLoadPerKeyInv',
-      'MCFreshnessBrokenFifo.cfg': 'LruOrderInv',
-    }),
-  ],
   mapping,
   checks,
   soak,

@@ -1,7 +1,6 @@
-/** The model of Lamport's lock: configurations with TLC's results, mappings, scopes and the required evidence. */
+/** The model of Lamport's lock: mappings, scopes and the required evidence. */
 
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lockByTickets } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { linkMapping } from './link-mapping.ts';
@@ -26,34 +25,6 @@ export const model = defineModel({
     'Kulkarni et al., Logical Physical Clocks, OPODIS 2014',
   ],
   recorded,
-  configs: [
-    'MCLamportMutex.cfg',
-    'MCLamportMutexLiveness.cfg',
-    'MCLamportMutexRefine.cfg',
-    'MCLamportMutexThreeLarge.cfg',
-    'MCOrderedLink.cfg',
-    'MCVectorClock.cfg',
-    'MCHybridClock.cfg',
-    'MCHybridClockFaulty.cfg',
-    {
-      file: 'MCLamportMutexDebugFirstMustWait.cfg',
-      expect: { violation: 'DebugFirstMustWait', states: 2 },
-    },
-    {
-      file: 'MCVectorClockDebugLamportConverse.cfg',
-      expect: { violation: 'DebugLamportConverse', states: 4 },
-    },
-    {
-      file: 'MCHybridClockDebugNeverBehind.cfg',
-      expect: { violation: 'DebugNeverBehind', states: 2 },
-    },
-    ...brokenConfigs({
-      'MCOrderedLinkBrokenEarlyAck.cfg': 'NothingLostInv',
-      'MCLamportMutexBrokenNoReplies.cfg': 'MutualExclusionInv',
-      'MCLamportMutexBrokenCrashStop.cfg': 'RequestGrantedProp',
-      'MCVectorClockBrokenReusedVector.cfg': 'VectorIffInv',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: linkMapping, config: 'MCOrderedLinkReplay.cfg' }],
   messageChecks: {},

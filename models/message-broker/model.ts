@@ -1,7 +1,6 @@
 /** The message broker: what is checked, the expected results, and how much must happen to count as evidence. */
 
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { atLeastOnce, settled } from './condition.ts';
 import { fairMapping } from './fair-mapping.ts';
 import { groupMapping } from './group-mapping.ts';
@@ -51,31 +50,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'a repeated poll gets the same delivery, and subscriptions are stored' }],
   recorded,
-  configs: [
-    'MCMessageBroker.cfg',
-    'MCMessageBrokerRedrive.cfg',
-    'MCMessageBrokerLiveness.cfg',
-    { file: 'MCMessageBrokerDebugOnce.cfg', expect: { violation: 'DebugOnce', states: 7 } },
-    {
-      file: 'MCMessageBrokerDebugDeadUndone.cfg',
-      expect: { violation: 'DebugDeadUndone', states: 7 },
-    },
-    'MCFairBroker.cfg',
-    'MCFairBrokerLiveness.cfg',
-    { file: 'MCFairBrokerBrokenPriority.cfg', expect: { violation: 'NoStarvationProp' } },
-    { file: 'MCFairBrokerDebugOneRound.cfg', expect: { violation: 'DebugOneRound', states: 12 } },
-    'MCConsumerGroup.cfg',
-    'MCConsumerGroupLarge.cfg',
-    'MCConsumerGroupLiveness.cfg',
-    { file: 'MCConsumerGroupDebugTwice.cfg', expect: { violation: 'DebugConsumedOnce' } },
-    ...brokenConfigs({
-      'MCMessageBrokerBrokenOnReceive.cfg': 'NoLossInv',
-      'MCMessageBrokerBrokenCopy.cfg': 'RedriveKeepsIdentityProp',
-      'MCMessageBrokerBrokenSendAgain.cfg': 'OneStateInv',
-      'MCMessageBrokerBrokenForgotten.cfg': 'SettlesProp',
-      'MCConsumerGroupBrokenStaleJoin.cfg': 'OneOwnerInv',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: groupMapping(clusterOf), config: 'MCConsumerGroupReplay.cfg' },

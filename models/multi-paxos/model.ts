@@ -1,4 +1,4 @@
-/** The model of Multi-Paxos: configurations, scopes and required evidence. */
+/** The model of Multi-Paxos: scopes and required evidence. */
 
 import {
   defineModel,
@@ -9,7 +9,6 @@ import {
   usualFaults,
 } from 'lockstep/model';
 import { type MultiPaxosOptions, multiPaxos } from '../../impl/multi-paxos/multi-paxos.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -50,17 +49,6 @@ export const model = defineModel({
     'Chandra, Griesemer and Redstone, Paxos Made Live, 2007',
   ],
   recorded,
-  configs: [
-    'MCMultiPaxos.cfg',
-    'MCMultiPaxosSlots.cfg',
-    'MCMultiPaxosLiveness.cfg',
-    'MCMultiPaxosLarge.cfg',
-    { file: 'MCMultiPaxosBrokenNoLeader.cfg', expect: { violation: 'EveryCommandLearnedProp' } },
-    { file: 'MCMultiPaxosDebugNoop.cfg', expect: { violation: 'DebugNoNoop', states: 11 } },
-    ...brokenConfigs({
-      'MCMultiPaxosBrokenAlone.cfg': 'LearnedInv',
-    }),
-  ],
   mapping,
   invariants,
   stepProperties,

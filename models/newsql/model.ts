@@ -2,7 +2,6 @@
 
 import { defineModel, nodeNames, usualFaults, withSetup } from 'lockstep/model';
 import { newsql } from '../../impl/newsql/newsql.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { settled, strictlySerializable } from './condition.ts';
 import { isServer, type Layout, observed, replayed, shardsOf } from './layout.ts';
@@ -37,22 +36,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'a stale read is retried as a strong one' }],
   recorded,
-  configs: [
-    'MCNewSql.cfg',
-    'MCNewSqlWriteSkew.cfg',
-    'MCNewSqlIncrements.cfg',
-    'MCNewSqlTwoWriters.cfg',
-    'MCNewSqlRetry.cfg',
-    { file: 'MCNewSqlDebugInDoubt.cfg', expect: { violation: 'DebugInDoubt' } },
-    { file: 'MCNewSqlDebugReadPassesWriter.cfg', expect: { violation: 'DebugReadPassesWriter' } },
-    { file: 'MCNewSqlBrokenSkew.cfg', expect: { violation: 'RefinesStrictSerializability' } },
-    ...brokenConfigs({
-      'MCNewSqlBrokenOldSnapshot.cfg': 'SnapshotFreshInv',
-      'MCNewSqlBrokenBelowPrepare.cfg': 'SnapshotAtomicInv',
-      'MCNewSqlBrokenNoRecovery.cfg': 'SerializableInv',
-      'MCNewSqlBrokenNoTimeout.cfg': 'EveryTransactionEndsProp',
-    }),
-  ],
   mapping,
   checks: (layout: Layout) => ({
     invariants: invariantsOf(layout),

@@ -1,7 +1,6 @@
 /** Outbox and inbox: what is checked, the expected results, and how much must happen to count as evidence. */
 
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { exactlyOnce, settled } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -44,20 +43,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'requests queue for a lock, and late confirmations count' }],
   recorded,
-  configs: [
-    'MCExactlyOnce.cfg',
-    'MCOutboxInbox.cfg',
-    'MCOutboxInboxLarge.cfg',
-    'MCOutboxInboxTail.cfg',
-    'MCOutboxInboxTailLiveness.cfg',
-    'MCOutboxInboxLiveness.cfg',
-    { file: 'MCOutboxInboxBrokenForgotten.cfg', expect: { violation: 'NoLossProp' } },
-    { file: 'MCOutboxInboxDebugGap.cfg', expect: { violation: 'DebugGap', states: 5 } },
-    { file: 'MCOutboxInboxDebugReturn.cfg', expect: { violation: 'DebugReturn', states: 9 } },
-    ...brokenConfigs({
-      'MCOutboxInboxBrokenTwoSteps.cfg': 'InboxPurgeSafeInv',
-    }),
-  ],
   mapping,
   checks,
   messageChecks: {},

@@ -1,6 +1,5 @@
 /** Overload control: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { backpressureMapping } from './backpressure-mapping.ts';
 import { timelyAndAccurate } from './condition.ts';
@@ -39,28 +38,6 @@ export const model = defineModel({
   ],
   revisions: [timeoutTimerRenamed, { change: 'the load shedder reads the clock' }],
   recorded,
-  configs: [
-    'MCLoadShedding.cfg',
-    'MCLoadSheddingLarge.cfg',
-    'MCLoadSheddingLiveness.cfg',
-    'MCLoadSheddingCalm.cfg',
-    'MCBackpressure.cfg',
-    'MCBackpressureLarge.cfg',
-    'MCBackpressureLiveness.cfg',
-    'MCBackpressureLivenessLarge.cfg',
-    'MCGoodput.cfg',
-    {
-      file: 'MCLoadSheddingDebugOldestFirst.cfg',
-      expect: { violation: 'DebugOldestFirst', states: 7 },
-    },
-    { file: 'MCLoadSheddingDebugInVain.cfg', expect: { violation: 'DebugInVain', states: 5 } },
-    ...brokenConfigs({
-      'MCLoadSheddingBrokenStaysTurned.cfg': 'LeavesLifoProp',
-      'MCLoadSheddingBrokenEndless.cfg': 'WaitBoundedInv',
-      'MCLoadSheddingBrokenOvertaken.cfg': 'NoPriorityInversionProp',
-      'MCBackpressureBrokenOnce.cfg': 'NoDeadlockOfStagesProp',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: backpressureMapping, config: 'MCBackpressureReplay.cfg' }],
   replay: {

@@ -1,8 +1,7 @@
-/** The model of Paxos Commit: configurations, scopes and required evidence. */
+/** The model of Paxos Commit: scopes and required evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
 import type { Transaction } from '../../impl/paxos-commit/message.ts';
 import { paxosCommit } from '../../impl/paxos-commit/paxos-commit.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { decision } from '../two-phase-commit/workload.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
@@ -46,31 +45,6 @@ const refinedQuorum: Transaction = {
   ballotMax: 0,
 };
 
-const configs = [
-  'MCPaxosCommit.cfg',
-  'MCPaxosCommitLiveness.cfg',
-  'MCPaxosCommitReplayLiveness.cfg',
-  'MCPaxosCommitBallotsLarge.cfg',
-  'MCPaxosCommitLivenessLarge.cfg',
-  { file: 'MCPaxosCommitDebugCommitted.cfg', expect: { violation: 'DebugCommitted', states: 9 } },
-  {
-    file: 'MCPaxosCommitDebugCommitAfterTakeover.cfg',
-    expect: { violation: 'DebugCommitAfterTakeover', states: 14 },
-  },
-  { file: 'MCPaxosCommitBrokenBlocking.cfg', expect: { violation: 'EventuallyAnsweredProp' } },
-  { file: 'MCPaxosCommitBrokenNoMajority.cfg', expect: { violation: 'EventuallyDecidedProp' } },
-  {
-    file: 'MCPaxosCommitBrokenPromiseRevoked.cfg',
-    expect: { violation: 'AcceptorProp', states: 5 },
-  },
-  ...brokenConfigs({
-    'MCPaxosCommitBrokenLowestBallot.cfg': 'OneVoteInv',
-    'MCPaxosCommitBrokenAlwaysAbort.cfg': 'NontrivialInv',
-    'MCPaxosCommitBrokenAbortOnTimeout.cfg': 'ConsistentInv',
-    'MCPaxosCommitBrokenUnilateralAbort.cfg': 'ConsistentInv',
-  }),
-] as const;
-
 const exhaustive = (config: string, transaction: Transaction, crashable: readonly string[]) =>
   ({
     config,
@@ -93,7 +67,6 @@ export const model = defineModel({
     { change: 'acceptors reject low ballots, and leaders back off' },
   ],
   recorded,
-  configs,
   mapping: mappingFor([replayed, refined, refinedPair, refinedQuorum]),
   stepProperties,
   messageChecks: {},

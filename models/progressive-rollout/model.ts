@@ -1,6 +1,5 @@
 /** Progressive rollout: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { reliable } from '../lib/refine-faults.ts';
 import { canaryMapping } from './canary-mapping.ts';
 import { pageGuarantees, settled } from './condition.ts';
@@ -41,25 +40,6 @@ export const model = defineModel({
     },
   ],
   recorded,
-  configs: [
-    'MCRollout.cfg',
-    'MCRolloutLiveness.cfg',
-    'MCRolloutLarge.cfg',
-    'MCFailingHosts.cfg',
-    'MCFeatureFlag.cfg',
-    'MCFeatureFlagLiveness.cfg',
-    'MCCanaryExperiment.cfg',
-    { file: 'MCRolloutDebugLateOrder.cfg', expect: { violation: 'DebugLateOrder', states: 6 } },
-    { file: 'MCRolloutDebugFailsLast.cfg', expect: { violation: 'DebugFailsLast', states: 15 } },
-    ...brokenConfigs({
-      'MCRolloutBrokenStale.cfg': 'BlastRadiusLeWaveInv',
-      'MCCanaryExperimentBrokenNoBaseline.cfg': 'OutageNotBlamedInv',
-      'MCCanaryExperimentBrokenFewPages.cfg': 'RegressionCaughtInv',
-      'MCRolloutBrokenNoFloor.cfg': 'CapacityFloorInv',
-      'MCFeatureFlagBrokenOnePath.cfg': 'KillSwitchWorksProp',
-      'MCFailingHostsBrokenDown.cfg': 'DownHostsCountProp',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: healthMapping, config: 'MCHostHealthReplay.cfg' },

@@ -1,4 +1,4 @@
-/** Range partitioning: the configurations, mappings, scopes and minimum evidence of its verification. */
+/** Range partitioning: the mappings, scopes and minimum evidence of its verification. */
 import { defineModel, usualFaults } from 'lockstep/model';
 import { catchUpMapping } from './catch-up-mapping.ts';
 import { compaction } from './compaction.ts';

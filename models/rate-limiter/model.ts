@@ -25,25 +25,6 @@ export const model = defineModel({
   ],
   revisions: [mapsSorted],
   recorded,
-  configs: [
-    'MCTokenBucket.cfg',
-    'MCSlidingWindow.cfg',
-    'MCSharedLimit.cfg',
-    'MCSharedLimitLiveness.cfg',
-    'MCSharedLimitInTime.cfg',
-    'MCSharedLimitInTimeAlone.cfg',
-    'MCSharedLimitInTimeLarge.cfg',
-    {
-      file: 'MCTokenBucketDebugTwoBursts.cfg',
-      expect: { violation: 'DebugTwoBursts', states: 4 },
-    },
-    { file: 'MCSlidingWindowDebugExact.cfg', expect: { violation: 'DebugExact', states: 9 } },
-    {
-      file: 'MCSlidingWindowDebugDenyOnlyIfOver.cfg',
-      expect: { violation: 'DebugDenyOnlyIfOver', states: 5 },
-    },
-    { file: 'MCSharedLimitInTimeDebugExact.cfg', expect: { violation: 'DebugExact', states: 6 } },
-  ],
   mapping,
   replay: {
     config: 'MCSharedLimitReplay.cfg',

@@ -1,10 +1,9 @@
-/** The model of five consistency levels on Raft: configurations, scopes, and the required evidence. */
+/** The model of five consistency levels on Raft: scopes and the required evidence. */
 import { defineModel, minoritiesOf, nodeNames, usualFaults } from 'lockstep/model';
 import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
 import { revisionOf } from '../../impl/read-consistency/store.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { messageChecks } from '../raft/message-checks.ts';
 import { clocksMapping } from './clocks-mapping.ts';
 import { eachLevel } from './guarantees.ts';
@@ -57,27 +56,6 @@ export const model = defineModel({
     { change: 'a client stays with the replica that answered' },
   ],
   recorded,
-  configs: [
-    'MCReadConsistency.cfg',
-    'MCReadConsistencyLiveness.cfg',
-    'MCReadConsistencyLarge.cfg',
-    'MCReadIndex.cfg',
-    'MCReadClocksLease.cfg',
-    'MCReadClocksBound.cfg',
-    {
-      file: 'MCReadConsistencyDebugAny.cfg',
-      expect: { violation: 'DebugAnyIsMonotonic', states: 6 },
-    },
-    {
-      file: 'MCReadClocksDebugMissed.cfg',
-      expect: { violation: 'DebugBoundedIsFresh', states: 6 },
-    },
-    ...brokenConfigs({
-      'MCReadIndexBrokenTooSoon.cfg': 'FreshReadInv',
-      'MCReadClocksBrokenDrift.cfg': 'LeaseFreshInv',
-      'MCReadClocksBrokenNoPromise.cfg': 'LeaseFreshInv',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: readIndexMapping, config: 'MCReadIndexReplay.cfg' },

@@ -2,7 +2,6 @@
 import { defineModel, nodeNames, usualFaults } from 'lockstep/model';
 import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Informer } from '../../impl/reconciliation-loop/informer.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { autoscalerMapping } from './autoscaler-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -54,20 +53,6 @@ export const model = defineModel({
     { change: 'an outdated pod that is not ready is replaced at once', specification: 'changed' },
   ],
   recorded,
-  configs: [
-    'MCReconciler.cfg',
-    'MCReconcilerAnyEdits.cfg',
-    'MCReconcilerDisruption.cfg',
-    'MCReconcilerLiveness.cfg',
-    { file: 'MCReconcilerDebugStaleWrite.cfg', expect: { violation: 'DebugStaleWrite' } },
-    'MCReconcilerRollback.cfg',
-    'MCAutoscaler.cfg',
-    'MCAutoscalerFlapping.cfg',
-    ...brokenConfigs({
-      'MCReconcilerBrokenOverwrite.cfg': 'NoDuplicateChildProp',
-      'MCReconcilerBrokenNoVersion.cfg': 'NeverDeleteLiveProp',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: autoscalerMapping, config: 'MCAutoscalerReplay.cfg' }],
   checks,

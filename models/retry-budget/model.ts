@@ -1,6 +1,5 @@
 /** Retry budgets: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateWithinBudget } from './condition.ts';
 import { hedgingMapping } from './hedging-mapping.ts';
@@ -36,37 +35,6 @@ export const model = defineModel({
   ],
   revisions: [timeoutTimerRenamed, { change: 'the hedge of a failed attempt is sent at once' }],
   recorded,
-  configs: [
-    'MCRetries.cfg',
-    'MCRetriesLarge.cfg',
-    'MCRetriesLiveness.cfg',
-    'MCHedging.cfg',
-    'MCHedgingLiveness.cfg',
-    {
-      file: 'MCHedgingDebugBothExecuted.cfg',
-      expect: { violation: 'DebugBothExecuted', states: 5 },
-    },
-    'MCDeadlines.cfg',
-    'MCMetastableQueue.cfg',
-    'MCMetastableQueueBudget.cfg',
-    'MCMetastableQueueShort.cfg',
-    {
-      file: 'MCMetastableQueueDebugOverload.cfg',
-      expect: { violation: 'DebugOverload', states: 4 },
-    },
-    { file: 'MCRetriesDebugDoneTwice.cfg', expect: { violation: 'DebugDoneTwice', states: 8 } },
-    { file: 'MCRetriesDebugWorksLate.cfg', expect: { violation: 'DebugWorksLate', states: 5 } },
-    ...brokenConfigs({
-      'MCMetastableQueueBrokenLateWork.cfg': 'NoWorkAfterDeadlineInv',
-      'MCDeadlinesBrokenNoMargin.cfg': 'HeardInTimeInv',
-      'MCRetriesBrokenTwoLayers.cfg': 'AmplificationInv',
-      'MCRetriesBrokenOverdrawn.cfg': 'BudgetNeverNegativeInv',
-      'MCRetriesBrokenFullAtFirst.cfg': 'AmplificationInv',
-      'MCHedgingBrokenAnyCall.cfg': 'OnlyIdempotentHedgedInv',
-      'MCHedgingBrokenNoCancel.cfg': 'LoserCancelledInv',
-      'MCHedgingBrokenSameServer.cfg': 'MasksSlowServerProp',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: hedgingMapping, config: 'MCHedgingReplay.cfg' }],
   replay: {

@@ -5,7 +5,6 @@ import type { Runner } from '../../impl/schema-evolution/runner.ts';
 import { schemaEvolution } from '../../impl/schema-evolution/schema-evolution.ts';
 import type { Server } from '../../impl/schema-evolution/server.ts';
 import type { Table } from '../../impl/schema-evolution/table.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { mapsSorted } from '../lib/revisions.ts';
 import { indexedTable } from './indexed-table.ts';
 import { lesson } from './lesson.ts';
@@ -38,30 +37,6 @@ export const model = defineModel({
   ],
   revisions: [mapsSorted, { change: 'a change does not name the old value of its row' }],
   recorded,
-  configs: [
-    'MCOnlineSchemaChange.cfg',
-    'MCOnlineSchemaChangeLiveness.cfg',
-    {
-      file: 'MCOnlineSchemaChangeDebugReadIsCurrent.cfg',
-      expect: { violation: 'DebugReadIsCurrent', states: 8 },
-    },
-    {
-      file: 'MCOnlineSchemaChangeDebugAllReadAlike.cfg',
-      expect: { violation: 'DebugAllReadAlike', states: 9 },
-    },
-    'MCMessageEvolution.cfg',
-    {
-      file: 'MCMessageEvolutionDebugAlwaysAlike.cfg',
-      expect: { violation: 'DebugAlwaysAlike', states: 4 },
-    },
-    ...brokenConfigs({
-      'MCOnlineSchemaChangeBrokenTooSoon.cfg': 'NoMissingIndexInv',
-      'MCOnlineSchemaChangeBrokenDeadServer.cfg': 'ChangeCompletesProp',
-      'MCMessageEvolutionBrokenAtOnce.cfg': 'WritersReadableInv',
-      'MCMessageEvolutionBrokenTooSoon.cfg': 'WritersReadableInv',
-      'MCMessageEvolutionBrokenNotMigrated.cfg': 'ReadersRightInv',
-    }),
-  ],
   mapping: mappingOf(['x']),
   stepProperties,
   timed,

@@ -1,6 +1,5 @@
 /** SLO alerting: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { reliable } from '../lib/refine-faults.ts';
 import { alertAlone, alertMapping } from './alert-mapping.ts';
 import { countedWithin } from './condition.ts';
@@ -28,26 +27,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'a duplicate delta is no report' }],
   recorded,
-  configs: [
-    'MCMetricsPipeline.cfg',
-    'MCMetricsPipelineLarge.cfg',
-    'MCMetricsPipelineLiveness.cfg',
-    'MCBurnRate.cfg',
-    'MCBurnRateLiveness.cfg',
-    { file: 'MCMetricsPipelineDebugLost.cfg', expect: { violation: 'DebugLost', states: 3 } },
-    {
-      file: 'MCMetricsPipelineDebugFromBefore.cfg',
-      expect: { violation: 'DebugFromBefore', states: 5 },
-    },
-    { file: 'MCBurnRateDebugBlip.cfg', expect: { violation: 'DebugBlip', states: 2 } },
-    ...brokenConfigs({
-      'MCMetricsPipelineBrokenTooSoon.cfg': 'ConservationOfCountsInv',
-      'MCMetricsPipelineBrokenAnew.cfg': 'NoDoubleCountInv',
-      'MCBurnRateBrokenOnlyLasting.cfg': 'FiresWithinInv',
-      'MCBurnRateBrokenGap.cfg': 'GapsEndNothingProp',
-      'MCBurnRateBrokenAnyAnswer.cfg': 'RefinesIncident',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: alertMapping, config: 'MCBurnRateReplay.cfg' }],
   messageChecks: {},

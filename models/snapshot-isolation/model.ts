@@ -1,4 +1,4 @@
-/** Snapshot isolation: the configurations with TLC's answers, the scopes, and the minimum evidence. */
+/** Snapshot isolation: the scopes and the minimum evidence. */
 
 import { defineModel } from 'lockstep/model';
 import { isIdleTimer } from '../lib/idle-timeout.ts';

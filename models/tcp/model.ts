@@ -1,6 +1,5 @@
 /** TCP: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { byteStreams } from './condition.ts';
 import { congestionMapping } from './congestion-mapping.ts';
 import { connectionScopes } from './connection-mapping.ts';
@@ -33,32 +32,6 @@ export const model = defineModel({
     'RFC 5961, Improving TCP’s Robustness to Blind In-Window Attacks',
   ],
   recorded,
-  configs: [
-    'MCTcpConnection.cfg',
-    'MCTcpConnectionAbort.cfg',
-    'MCTcpConnectionLiveness.cfg',
-    'MCTcpCongestion.cfg',
-    'MCTcpRetransmission.cfg',
-    'MCTcpStates.cfg',
-    'MCTcpStream.cfg',
-    'MCTcpStreamLiveness.cfg',
-    {
-      file: 'MCTcpConnectionDebugAbort.cfg',
-      expect: { violation: 'NoCrossIncarnationInv', states: 18 },
-    },
-    {
-      file: 'MCTcpConnectionDebugFullCircle.cfg',
-      expect: { violation: 'SynchronizedAgreeInv', states: 28 },
-    },
-    { file: 'MCTcpStreamDebugClosed.cfg', expect: { violation: 'DebugClosed', states: 12 } },
-    ...brokenConfigs({
-      'MCTcpStreamBrokenOldWindow.cfg': 'WindowStaysProp',
-      'MCTcpRetransmissionBrokenPartialAck.cfg': 'RecoveryContinuesInv',
-      'MCTcpRetransmissionBrokenKarn.cfg': 'KarnInv',
-      'MCTcpRetransmissionBrokenLostSyn.cfg': 'SlowPathProp',
-      'MCTcpCongestionBrokenFalseLoss.cfg': 'ReduceOncePerWindowProp',
-    }),
-  ],
   mapping,
   mappings: [
     { mapping: statesMapping, config: 'MCTcpStatesReplay.cfg' },

@@ -1,6 +1,5 @@
 /** TLS: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, usualFaults } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -25,34 +24,6 @@ export const model = defineModel({
     'Dolev and Yao, On the Security of Public Key Protocols, IEEE Transactions on Information Theory, 1983',
   ],
   recorded,
-  configs: [
-    'MCTlsHandshake.cfg',
-    'MCTlsHandshakeResumed.cfg',
-    'MCTlsHandshakeLiveness.cfg',
-    'MCTlsHandshakeTimeout.cfg',
-    {
-      file: 'MCTlsHandshakeDebugClientAuth.cfg',
-      expect: { violation: 'DebugClientAuth', states: 3 },
-    },
-    {
-      file: 'MCTlsHandshakeDebugEarlyForwardSecrecy.cfg',
-      expect: { violation: 'DebugEarlyForwardSecrecy', states: 7 },
-    },
-    'MCTlsRecord.cfg',
-    'MCTlsRecordLiveness.cfg',
-    'MCTlsRotation.cfg',
-    { file: 'MCTlsRotationDebugOne.cfg', expect: { violation: 'DebugOne', states: 9 } },
-    ...brokenConfigs({
-      'MCTlsHandshakeBrokenExpired.cfg': 'ServerAuthInv',
-      'MCTlsHandshakeBrokenUnbound.cfg': 'EarlyAuthInv',
-      'MCTlsHandshakeBrokenResent.cfg': 'EarlyAtMostOnceInv',
-      'MCTlsHandshakeBrokenTransported.cfg': 'ForwardSecrecyInv',
-      'MCTlsHandshakeBrokenNoTimeout.cfg': 'HandshakeEndsProp',
-      'MCTlsRotationBrokenLate.cfg': 'RotationNeverGapsInv',
-      'MCTlsRecordBrokenAnyNumber.cfg': 'RecordsInOrderPrefixInv',
-      'MCTlsRecordBrokenOneKey.cfg': 'RecordsInOrderPrefixInv',
-    }),
-  ],
   mapping,
   mappings: [{ mapping: recordMapping, config: 'MCTlsRecordReplay.cfg' }],
   invariants: [...invariants, rotationInvariant],

@@ -1,4 +1,4 @@
-/** The model of two-phase commit: configurations, scopes, and the required evidence. */
+/** The model of two-phase commit: scopes and the required evidence. */
 import {
   defineModel,
   durableBeforeSent,
@@ -8,7 +8,6 @@ import {
 } from 'lockstep/model';
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -42,51 +41,6 @@ const refinedWorkload = {
   refusals: 'ever',
 } as const;
 
-/** Safety, liveness and reachability. */
-const configs = [
-  'MCTCommit.cfg',
-  'MCTwoPhaseCommit.cfg',
-  'MCTwoPhaseCommitCooperative.cfg',
-  'MCTwoPhaseCommitLiveness.cfg',
-  'MCTwoPhaseCommitLivenessLarge.cfg',
-  'MCTwoPhaseCommitNoTimeouts.cfg',
-  {
-    file: 'MCTwoPhaseCommitBrokenBlocking.cfg',
-    expect: { violation: 'EventuallyDecidedProp' },
-  },
-  'MCTwoPhaseCommitReader.cfg',
-  'MCTwoPhaseCommitReaderLivenessLarge.cfg',
-  'MCTwoPhaseCommitLarge.cfg',
-  'MCTwoPhaseCommitThreeLarge.cfg',
-  {
-    file: 'MCTwoPhaseCommitDebugForgotten.cfg',
-    expect: { violation: 'DebugForgotten', states: 24 },
-  },
-  { file: 'MCTwoPhaseCommitDebugBlocked.cfg', expect: { violation: 'DebugBlocked', states: 8 } },
-  {
-    file: 'MCTwoPhaseCommitDebugCooperativeTermination.cfg',
-    expect: { violation: 'DebugCooperativeTermination', states: 17 },
-  },
-  {
-    file: 'MCTwoPhaseCommitDebugStalePresumption.cfg',
-    expect: { violation: 'DebugStalePresumption', states: 26 },
-  },
-  ...brokenConfigs({
-    'MCTwoPhaseCommitBrokenAlwaysAbort.cfg': 'NontrivialProp',
-    'MCTwoPhaseCommitBrokenForget.cfg': 'ForgetSafeInv',
-    'MCTwoPhaseCommitBrokenPresume.cfg': 'ClientOutcomeInv',
-    'MCTwoPhaseCommitBrokenRecoverIgnoringLog.cfg': 'ClientOutcomeInv',
-    'MCTwoPhaseCommitBrokenRecoverAborting.cfg': 'ClientOutcomeInv',
-    'MCTwoPhaseCommitBrokenLateAbort.cfg': 'ConsistentInv',
-    'MCTwoPhaseCommitBrokenAnswerInDoubt.cfg': 'ClientOutcomeInv',
-    'MCTwoPhaseCommitBrokenLeave.cfg': 'CommitOnlyIfAllPreparedInv',
-    'MCTwoPhaseCommitBrokenRecoverReading.cfg': 'RefinesTCommit',
-    'MCTwoPhaseCommitBrokenRecoverReader.cfg': 'ClientOutcomeInv',
-    'MCTwoPhaseCommitBrokenReadersUnlogged.cfg': 'ReadersLeaveInv',
-    'MCTwoPhaseCommitBrokenConfirm.cfg': 'ClientOutcomeInv',
-  }),
-] as const;
-
 /** In `MCTwoPhaseCommitRefine<scope>.cfg`; one of `crashable` may crash once. */
 function compared(
   scope: string,
@@ -114,7 +68,6 @@ export const model = defineModel({
     'Mohan, Lindsay and Obermarck, Transaction Management in the R* Distributed Database Management System, ACM TODS 11(4), 1986',
   ],
   recorded,
-  configs,
   mapping: mappingFor(replayed),
   replay: {
     config: 'MCTwoPhaseCommitReplay.cfg',

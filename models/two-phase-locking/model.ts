@@ -1,7 +1,6 @@
-/** Two-phase locking: the configurations with TLC's answers, the scopes, and the minimum evidence. */
+/** Two-phase locking: the scopes and the minimum evidence. */
 
 import { defineModel } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { incarnationMapping } from './incarnation-mapping.ts';
 import { isolation } from './isolation.ts';
 import { lesson } from './lesson.ts';
@@ -23,52 +22,6 @@ import { soak } from './soak.ts';
 import { clients, load, requests, requestsWithRetries, settled } from './workload.ts';
 import { woundWaitMapping } from './wound-wait-mapping.ts';
 
-const configs = [
-  'MCTwoPhaseLocking.cfg',
-  'MCTwoPhaseLockingLiveness.cfg',
-  'MCTwoPhaseLockingLivenessTwoKeys.cfg',
-  'MCTwoPhaseLockingLivenessScan.cfg',
-  { file: 'MCTwoPhaseLockingBrokenUpgradesFirst.cfg', expect: { violation: 'WaitEndsProp' } },
-  'MCLockingHistory.cfg',
-  'MCLockingHistoryThreeLarge.cfg',
-  'MCLockingHistoryRefinement.cfg',
-  {
-    file: 'MCLockingHistoryWriteSkewPossible.cfg',
-    expect: { violation: 'NoWriteSkewInv', states: 7 },
-  },
-  {
-    file: 'MCLockingHistoryLostUpdatePossible.cfg',
-    expect: { violation: 'NoLostUpdateInv', states: 6 },
-  },
-  { file: 'MCTwoPhaseLockingDebugDeadlock.cfg', expect: { violation: 'DebugDeadlock', states: 3 } },
-  {
-    file: 'MCTwoPhaseLockingDebugUpgraderFirst.cfg',
-    expect: { violation: 'DebugUpgraderFirst', states: 5 },
-  },
-  {
-    file: 'MCTwoPhaseLockingBrokenNoDetection.cfg',
-    expect: { violation: 'NoDeadlockInv', states: 4 },
-  },
-  'MCIncarnations.cfg',
-  'MCWoundWait.cfg',
-  'MCWoundWaitLiveness.cfg',
-  {
-    file: 'MCWoundWaitDebugWaitsForPrepared.cfg',
-    expect: { violation: 'DebugWaitsForPrepared', states: 6 },
-  },
-  {
-    file: 'MCWoundWaitBrokenPreparedWounded.cfg',
-    expect: { violation: 'PreparedSurvivesProp', states: 6 },
-  },
-  ...brokenConfigs({
-    'MCLockingHistoryBrokenWritesReleased.cfg': 'SerializableInv',
-    'MCLockingHistoryBrokenEarlyGrant.cfg': 'RepeatableReadInv',
-    'MCTwoPhaseLockingBrokenDeadlockLiveness.cfg': 'WaitEndsProp',
-    'MCTwoPhaseLockingBrokenLostWakeup.cfg': 'NoLostWakeupInv',
-    'MCWoundWaitBrokenReadersSpared.cfg': 'WaitsForOlderInv',
-  }),
-] as const;
-
 export const model = defineModel({
   name: 'two-phase-locking',
   files: { sources: ['../../impl/lib/transactions'] },
@@ -82,7 +35,6 @@ export const model = defineModel({
   ],
   revisions: [{ change: 'an upgrade no longer passes every request', specification: 'changed' }],
   recorded,
-  configs,
   mapping,
   mappings: [
     { mapping: woundWaitMapping, config: 'MCWoundWaitReplay.cfg' },

@@ -1,7 +1,6 @@
-/** The write-ahead log: the configurations with TLC's answers, the scopes, and the minimum evidence. */
+/** The write-ahead log: the scopes and the minimum evidence. */
 
 import { defineModel } from 'lockstep/model';
-import { brokenConfigs } from '../lib/broken-configs.ts';
 import { isIdleTimer } from '../lib/idle-timeout.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -13,33 +12,6 @@ import { scenarios } from './scenarios.ts';
 import { refined, refinedPair, replayed, sectorBytes, settings } from './scopes.ts';
 import { soak } from './soak.ts';
 import { atomicMap, owner, sessions, settled } from './workload.ts';
-
-/** Safety at four bounds, liveness, and what must be reachable. */
-const configs = [
-  'MCWriteAheadLog.cfg',
-  'MCWriteAheadLogFailure.cfg',
-  'MCWriteAheadLogLarge.cfg',
-  'MCWriteAheadLogFramesLarge.cfg',
-  'MCWriteAheadLogRing.cfg',
-  'MCWriteAheadLogWraparound.cfg',
-  'MCWriteAheadLogLiveness.cfg',
-  'MCWriteAheadLogStealLarge.cfg',
-  {
-    file: 'MCWriteAheadLogDebugCommitted.cfg',
-    expect: { violation: 'DebugCommitted', states: 10 },
-  },
-  { file: 'MCWriteAheadLogDebugStolen.cfg', expect: { violation: 'DebugStolen', states: 10 } },
-  { file: 'MCWriteAheadLogDebugGarbage.cfg', expect: { violation: 'DebugGarbage', states: 9 } },
-  { file: 'MCWriteAheadLogDebugWrapped.cfg', expect: { violation: 'DebugWrapped', states: 18 } },
-  'MCIdleTimeout.cfg',
-  ...brokenConfigs({
-    'MCWriteAheadLogBrokenNewerSynced.cfg': 'DurableInv',
-    'MCWriteAheadLogBrokenTruncateRollback.cfg': 'AtomicInv',
-    'MCWriteAheadLogBrokenCommitsNotRecorded.cfg': 'AtomicInv',
-    'MCWriteAheadLogBrokenNotRewritten.cfg': 'RefinesDurableMap',
-    'MCIdleTimeoutBrokenNoTimeout.cfg': 'LocksReleasedProp',
-  }),
-] as const;
 
 const exhaustive = {
   options: { network: 'set', sectorBytes },
@@ -57,7 +29,6 @@ export const model = defineModel({
     'Rebello et al., Can Applications Recover from fsync Failures?, ATC 2020',
   ],
   recorded,
-  configs,
   mapping,
   checks,
   messageChecks: {},

@@ -7,6 +7,8 @@ const chunkBits = 14;
 const chunkSize = 1 << chunkBits;
 const chunkMask = chunkSize - 1;
 const hashMask = 0x7fffffff;
+/** The number of slots that are prefetched together. Their pages must fit into the processor's TLB. */
+export const prefetchSize = 256;
 
 export class StateTable {
   readonly width: number;
@@ -21,6 +23,8 @@ export class StateTable {
   row = -1;
   /** Whether two different states were merged, which only VIEW and SYMMETRY can cause. */
   hasMerged = false;
+  /** Keeps the compiler from removing the reads of `prefetch`. */
+  prefetched = 0;
 
   constructor(width: number) {
     this.width = width;
@@ -45,16 +49,24 @@ export class StateTable {
 
   /** The row of these codes, or -1. */
   find(codes: Int32Array): number {
-    return this.findBefore(codes, this.count);
+    return this.findBefore(codes, this.hashOf(codes), this.count);
+  }
+
+  hashOf(codes: Int32Array): number {
+    return hashRow(codes, 0, this.width) & hashMask;
+  }
+
+  /** Loads a hash's slot into the processor's cache. Nothing branches on it, so the misses of successive calls overlap. */
+  prefetch(hash: number): void {
+    this.prefetched = (this.slots[hash & this.mask] as number) & 1;
   }
 
   /**
    * The row of these codes, or -1 if it is not before `end`. Later rows are not read, so another thread may be adding
    * them. They cannot hide an earlier row, because linear probing placed that one first.
    */
-  findBefore(codes: Int32Array, end: number): number {
+  findBefore(codes: Int32Array, hash: number, end: number): number {
     const { slots, mask } = this;
-    const hash = hashRow(codes, 0, this.width) & hashMask;
     for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
       const entry = slots[slot] as number;
       const row = entry & mask;
@@ -65,8 +77,11 @@ export class StateTable {
 
   /** True if these codes are new; they then are row `size - 1`. */
   add(codes: Int32Array): boolean {
+    return this.addHashed(codes, this.hashOf(codes));
+  }
+
+  addHashed(codes: Int32Array, hash: number): boolean {
     const { slots, mask } = this;
-    const hash = hashRow(codes, 0, this.width) & hashMask;
     let slot = hash & mask;
     for (let entry = slots[slot] as number; entry >= 0; entry = slots[slot] as number) {
       if (((entry ^ hash) & ~mask) === 0 && this.equals(entry & mask, codes)) {
@@ -118,14 +133,21 @@ export class StateTable {
   private grow(): void {
     const slots = this.allocate(this.slots.length * 2).fill(-1);
     const mask = slots.length - 1;
-    for (let row = 0; row < this.count; row++) {
-      const hash = hashRow(this.chunkOf(row), this.offsetOf(row), this.width) & hashMask;
-      let slot = hash & mask;
-      while ((slots[slot] as number) >= 0) slot = (slot + 1) & mask;
-      slots[slot] = (hash & ~mask) | row;
-    }
     this.slots = slots;
     this.mask = mask;
+    const hashes = new Int32Array(prefetchSize);
+    for (let first = 0; first < this.count; first += prefetchSize) {
+      const size = Math.min(prefetchSize, this.count - first);
+      for (let i = 0; i < size; i++)
+        hashes[i] = hashRow(this.chunkOf(first + i), this.offsetOf(first + i), this.width);
+      for (let i = 0; i < size; i++) this.prefetch(hashes[i] as number);
+      for (let i = 0; i < size; i++) {
+        const hash = (hashes[i] as number) & hashMask;
+        let slot = hash & mask;
+        while ((slots[slot] as number) >= 0) slot = (slot + 1) & mask;
+        slots[slot] = (hash & ~mask) | (first + i);
+      }
+    }
   }
 }
 

@@ -3,7 +3,7 @@
  * the successors that it does not find in the table. The main thread adds the proposals in order, so every state gets
  * the same row as with one worker.
  *
- * A result is the count of each label, followed by records. A record is a parent row and then either a label, a key
+ * A result is the count of each label, followed by records. A record is a parent row and then either a label, a key's hash, the key
  * and, under VIEW or SYMMETRY, a row; or, for liveness checking, the complement of a target that is in the table.
  */
 import {
@@ -13,6 +13,7 @@ import {
   type SearchPlan,
 } from '../explore/breadth-first.ts';
 import type { FoundSteps } from '../explore/found-steps.ts';
+import { prefetchSize } from '../explore/state-table.ts';
 import { type Batch, type Evaluator, refuse, resultMax } from './batch.ts';
 import { absent } from './recent-states.ts';
 import type { Job, Span } from './scheduler.ts';
@@ -94,13 +95,15 @@ export class Expansion implements Evaluator {
     const cached = states.recent.get(codes);
     if (cached !== absent && !this.withSteps) return false;
     const key = cached < 0 ? states.keyOf(codes) : undefined;
-    const row = key === undefined ? cached : states.keys.findBefore(key, this.visible);
+    const hash = key === undefined ? 0 : states.keys.hashOf(key);
+    const row = key === undefined ? cached : states.keys.findBefore(key, hash, this.visible);
     if (key !== undefined && states.isStable) states.recent.put(codes, row);
     if (row >= 0) {
       if (this.withSteps) this.begin(~row, 0);
       return false;
     }
-    this.begin(slot, 2 * codes.length + 1);
+    this.begin(slot, 2 * codes.length + 2);
+    this.result[this.length++] = hash;
     this.append(key as Int32Array);
     if (states.isReduced) this.append(states.rowOf(codes));
     return cached === absent;
@@ -178,7 +181,7 @@ export class ExpansionJob implements Job {
     const { search, states, steps, key, row } = this;
     const { taken } = search;
     // The search must stop at the same state as with one worker.
-    if (states.size + length / (2 + key.length) > this.statesMax) return false;
+    if (states.size + length / (3 + key.length) > this.statesMax) return false;
     if (from < search.checkpoint && search.checkpoint < to) return false;
     search.beforeState();
     search.poll();
@@ -188,13 +191,15 @@ export class ExpansionJob implements Job {
       search.generated += result[at] as number;
     }
     let begun = from;
-    while (at < length) {
+    for (let prefetched = at; at < length; ) {
+      if (at === prefetched) prefetched = this.prefetch(result, at, length);
       const parent = result[at++] as number;
       const slot = result[at++] as number;
       if (slot >= 0) {
+        const hash = result[at++] as number;
         for (let i = 0; i < key.length; i++) key[i] = result[at++] as number;
         for (let i = 0; i < row.length; i++) row[i] = result[at++] as number;
-        if (states.keys.add(key)) {
+        if (states.keys.addHashed(key, hash)) {
           if (states.isReduced) states.rows.push(row);
           search.discover(parent, slot);
         }
@@ -206,5 +211,17 @@ export class ExpansionJob implements Job {
     if (steps !== undefined) for (; begun < to; begun++) steps.begin();
     search.skipTo(to);
     return true;
+  }
+
+  /** Prefetches the slots of some records from `start` on, and returns the end of those records. */
+  private prefetch(result: Int32Array, start: number, length: number): number {
+    const proposal = 1 + this.key.length + this.row.length;
+    let at = start;
+    for (let count = 0; count < prefetchSize && at < length; count++, at += 2) {
+      if ((result[at + 1] as number) < 0) continue;
+      this.states.keys.prefetch(result[at + 2] as number);
+      at += proposal;
+    }
+    return at;
   }
 }

@@ -6,7 +6,7 @@ import { type Plan, plans } from '../replay/plan.ts';
 import { type Played, play } from '../replay/play.ts';
 import type { Failure, OnProgress } from '../result/result.ts';
 import { type Run, unchecked } from '../run/run.ts';
-import { hiddenNondeterminism } from '../run/run-twice.ts';
+import { runAgain } from '../run/run-twice.ts';
 import type { Stage } from '../run/stage.ts';
 import type { IsOver } from '../shrink/investigation.ts';
 
@@ -79,8 +79,7 @@ export function searchFailure(
       return false;
     }
     covered = coverage;
-    if (options.twice === true)
-      hidden = hiddenNondeterminism(session.scope, session.initial, run.steps);
+    if (options.twice === true) hidden = runAgain(stage, run);
     return hidden === undefined;
   };
   // Only the same failure counts. Otherwise fast-check could shrink towards a different one.

@@ -1,7 +1,7 @@
 /**
  * Detects nondeterminism by running the same events again from a new initial world. The events must determine the run.
  * If the worlds differ, the code depends on something outside its state: a module-level variable, a clock, random
- * numbers, or the order of a Set of objects.
+ * numbers, or the order of a Set of objects. Under `--twice`, the second run also tests the caches of the first.
  */
 import { type Applied, apply } from '../../simulation/apply.ts';
 import { describeEvent } from '../../simulation/describe.ts';
@@ -10,14 +10,35 @@ import { keyOf, worldKey } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
+import { uncachedDifference } from '../mapping/uncached.ts';
 import type { Scope } from '../model/model.ts';
 import type { Failure } from '../result/result.ts';
+import type { Run } from './run.ts';
+import type { Stage } from './stage.ts';
+
+/** Without the caches a step costs as much as its whole state, so only one in this many is compared. */
+const uncachedStride = 16;
+
+/** Repeats a run that has passed. The last step is among those that are checked without the caches. */
+export function runAgain({ session, checks }: Stage, run: Run): Failure | undefined {
+  const { steps, further = [] } = run;
+  const sessions = checks.steps ? [session, ...further.map((each) => each.session)] : [];
+  return hiddenNondeterminism(session.scope, session.initial, steps, (index, again) => {
+    if ((steps.length - 1 - index) % uncachedStride !== 0) return undefined;
+    for (const each of sessions) {
+      const found = uncachedDifference(each, steps[index] as Applied, again);
+      if (found !== undefined) return inconsistency(steps.slice(0, index + 1), found);
+    }
+    return undefined;
+  });
+}
 
 /** The first difference, as a failure; undefined if there is none. */
 export function hiddenNondeterminism(
   { protocol, options }: Scope,
   initial: World,
   steps: readonly Applied[],
+  afterStep?: (index: number, again: World) => Failure | undefined,
 ): Failure | undefined {
   try {
     let world = createWorld(protocol, options);
@@ -30,6 +51,8 @@ export function hiddenNondeterminism(
         const events = steps.slice(0, index + 1).map((step) => step.event);
         return failureOf(events, `event ${index}, ${describeEvent(event)}`, found ?? '');
       }
+      const failure = afterStep?.(index, again);
+      if (failure !== undefined) return failure;
       world = again;
     }
     return undefined;
@@ -50,12 +73,11 @@ function difference(first: World, second: World): string | undefined {
 
 function failureOf(events: readonly Event[], when: string, what: string): Failure {
   const summary = `the code is not deterministic: a second run of the same events diverged: at ${when}, ${what}`;
-  const report = [
-    `${summary}.`,
-    'Look for a module-level variable, a clock or random numbers.',
-    '',
-    ...events.map((event, index) => `  ${index}  ${describeEvent(event)}`),
-  ].join('\n');
+  const report = reportOf(
+    summary,
+    'Look for a module-level variable, a clock or random numbers',
+    events,
+  );
   const blame = {
     party: 'implementation',
     reason: 'a run must depend on its events alone',
@@ -68,4 +90,23 @@ function failureOf(events: readonly Event[], when: string, what: string): Failur
     events,
     guilty: blame,
   };
+}
+
+function inconsistency(steps: readonly Applied[], what: string): Failure {
+  const events = steps.map(({ event }) => event);
+  const summary = `a check of the model gave different results for the same events: at event ${events.length - 1}, ${what}`;
+  const reason =
+    'the code reached the same states in both runs. Look for a mapping that keeps state, modifies data that it has returned or compares messages by identity, and for random values in the specification';
+  return {
+    kind: 'inconsistent check',
+    summary,
+    story: reportOf(summary, `The code is not at fault: ${reason}`, events),
+    events,
+    guilty: { party: 'undecided', reason },
+  };
+}
+
+function reportOf(summary: string, advice: string, events: readonly Event[]): string {
+  const lines = events.map((event, index) => `  ${index}  ${describeEvent(event)}`);
+  return [`${summary}.`, `${advice}.`, '', ...lines].join('\n');
 }

@@ -87,7 +87,16 @@ function currentMemory(): Memory {
  */
 export function fromPlain(plain: unknown): Value {
   if (typeof plain === 'string') return findModelValue(plain) ?? str(plain);
-  const { values } = currentMemory();
+  return convertOrLocate(plain, currentMemory().values);
+}
+
+/** Like `fromPlain`, but also right for data that has changed since it was converted. */
+export function fromPlainUncached(plain: unknown): Value {
+  currentMemory();
+  return convertOrLocate(plain, new WeakMap());
+}
+
+function convertOrLocate(plain: unknown, values: WeakMap<object, Value>): Value {
   try {
     return convert(plain, values);
   } catch (error) {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { refine } from '../../../../harness/conformance/checks/refine.ts';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { tally } from '../tally.ts';
-import { clients, tallyModel } from '../tally-model.ts';
+import { clients, tallyMapping, tallyModel } from '../tally-model.ts';
 import { tallySpec } from '../tally-spec.ts';
 
 /** A module-level counter makes the server ignore messages after a while. */
@@ -69,5 +69,34 @@ describe('hidden nondeterminism', () => {
     const { failure } = replay(again, tallySpec('replay'), { histories: 40, twice: true });
     expect(failure).toMatchObject({ kind: 'nondeterminism', events: expect.any(Array) });
     expect(failure?.summary).toContain('the same events diverged');
+  });
+});
+
+describe('a mapping whose cached values are wrong', () => {
+  const twice = (abstraction) =>
+    replay(tallyModel({ mapping: { ...tallyMapping, abstraction } }), tallySpec('replay'), {
+      histories: 20,
+      twice: true,
+    }).failure;
+
+  it('is reported if it refills the collections that it has returned', () => {
+    let kept;
+    const failure = twice((world) => {
+      const state = tallyMapping.abstraction(world);
+      kept ??= state;
+      for (const [client, open] of state.open) kept.open.set(client, open);
+      return kept;
+    });
+    expect(failure?.kind).toBe('inconsistent check');
+    expect(failure?.summary).toContain('gave two values of open');
+  });
+
+  it('is not confused with one that remembers its results', () => {
+    const known = new WeakMap();
+    const failure = twice((world) => {
+      if (!known.has(world)) known.set(world, tallyMapping.abstraction(world));
+      return known.get(world);
+    });
+    expect(failure).toBeUndefined();
   });
 });

@@ -2,9 +2,8 @@
 
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
-import type { FuzzResult } from '../harness/conformance/api.ts';
-import { CommandError } from './command/command-error.ts';
-import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
+import { type FuzzResult, isStoredCorpus, type StoredCorpus } from '../harness/conformance/api.ts';
+import { exitCodeOf } from './command/exit-codes.ts';
 import { bracket, plain, plural, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
 import { locateTest } from './fuzz/async-test.ts';
@@ -36,23 +35,15 @@ export async function fuzz(name: string, options: FuzzCommandOptions): Promise<n
   const { events, seed = randomInt(2 ** 31), jobs = availableParallelism(), json } = options;
   const { seconds = events === undefined ? defaultSeconds : undefined } = options;
   const test = await locateTest(name);
-  if (test !== undefined) {
-    const { corpus, shrinkSeconds, shrink = true } = options;
-    refuseAny(name, {
-      '--events': events,
-      '--corpus': corpus,
-      '--shrink-seconds': shrinkSeconds,
-      scenario: test.scenario,
-    });
-    return fuzzTest(
-      name,
-      { seed, seconds: seconds as number, shrink, jobs: test.replay === undefined ? jobs : 1 },
-      json,
-    );
-  }
+  if (test !== undefined) return fuzzTest(name, test, { ...options, seed, seconds, jobs });
   const model = await locateModel(name);
   const folder =
-    options.corpus === undefined ? undefined : openCorpusFolder(options.corpus, model.name);
+    options.corpus === undefined
+      ? undefined
+      : openCorpusFolder<StoredCorpus>(options.corpus, model.name, {
+          field: 'trails',
+          accepts: isStoredCorpus,
+        });
   const workers = new FuzzWorkers(name, progressUnless(json, `fuzz ${name}`), options);
   if (json !== true) print(`seed ${seed}, ${plural(jobs, 'process', 'processes')}`);
   const corpora = await workers.run(
@@ -75,15 +66,6 @@ export async function fuzz(name: string, options: FuzzCommandOptions): Promise<n
   });
   if (again !== undefined) print(again);
   return exitCode;
-}
-
-function refuseAny(name: string, options: Readonly<Record<string, unknown>>): void {
-  const given = Object.keys(options).find((key) => options[key] !== undefined);
-  if (given !== undefined)
-    throw new CommandError(
-      exitCodes.usage,
-      `${name} is a test of async code, for which fuzz does not support ${given}`,
-    );
 }
 
 function resultLines(result: FuzzResult, { details }: FailureFlags): readonly string[] {

@@ -2,8 +2,8 @@
  * Places the faults and long delays of a run with hosts or databases. They are possible at every step, so a choice among
  * equals would spend them all on the first handshake. Each gets a random position in the expected length of the run instead.
  */
-import type { Accounts } from '../accounts.ts';
 import type { Event } from '../run/events.ts';
+import { faultName } from '../run/recording.ts';
 import { outageStepsMax } from '../run/scheduler.ts';
 import { among } from './programs.ts';
 
@@ -12,7 +12,7 @@ export function phases(
   random: () => number,
   faultsMax: number,
   length: number,
-  accounts: Accounts | undefined,
+  owedFaults: readonly string[],
 ): (rare: readonly Event[], step: number) => Event | undefined {
   const positions = (count: number): number[] =>
     Array.from({ length: count }, () => random() * length).sort((a, b) => a - b);
@@ -37,7 +37,7 @@ export function phases(
       if (events.length === 0) continue;
       steps.shift();
       const owed = events.filter(
-        ({ target, hostFault }) => hostFault && accounts?.isOwed(target!, hostFault),
+        ({ target, hostFault }) => hostFault && owedFaults.includes(faultName(target!, hostFault)),
       );
       return among(random, owed.length > 0 ? owed : events);
     }

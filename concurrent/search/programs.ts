@@ -1,8 +1,10 @@
 /** Generates the calls of the clients. fast-check generates and shrinks the arguments. */
 import fc from 'fast-check';
+import { remembered } from '../../harness/conformance/run/random.ts';
 import type { Test } from '../options.ts';
 import { placeholders } from '../run/clients.ts';
 import type { Argument, Call, Program } from '../run/events.ts';
+import { type DrawnCall, limitsOf, type Recipe } from './recipe.ts';
 
 /**
  * An argument: a number that no other argument of the run has, from 1 upwards. Unique values show which write a read saw.
@@ -77,6 +79,32 @@ export function valueAt(
   return sample(test.calls![type]![name]!, major)[minor];
 }
 
+/** The calls of a random program, without their values. */
+export function drawnCalls({ clients }: Program): Recipe['clients'] {
+  const drawn = ({ type, args }: Call): DrawnCall => [
+    type,
+    Object.fromEntries(Object.entries(args).map(([name, { origin }]) => [name, origin!])),
+  ];
+  return clients.map((calls) => calls.map(drawn));
+}
+
+/** Generates the values again. The recipe must fit the test. */
+export function redrawnCalls(test: Test, { clients }: Recipe): Program['clients'] {
+  const batchesOf = remembered(
+    (generator: fc.Arbitrary<unknown>) => generator,
+    (generator) => remembered(Number, (seed: number) => sample(generator, seed)),
+  );
+  let id = 0;
+  const redrawn = ([type, origins]: DrawnCall): Call => {
+    const args = Object.entries(test.calls![type]!).map(([name, generator]) => {
+      const [seed, at] = [origins[name]![0], origins[name]![1] % batchSize];
+      return [name, { value: batchesOf(generator)(seed)[at], origin: [seed, at] }];
+    });
+    return { id: ++id, type, args: Object.fromEntries(args) };
+  };
+  return clients.map((calls) => calls.map(redrawn));
+}
+
 /** Simpler values for an argument, simplest first. */
 export function simplerValues(test: Test, { type, args }: Call, name: string): Iterable<unknown> {
   const generator = test.calls?.[type]?.[name];
@@ -94,7 +122,7 @@ export function* randomPrograms(
   random: () => number,
   isFull = false,
 ): Generator<Program, never> {
-  const { clients: clientsMax = 3, callsMax = test.object === 'serial' ? 2 : 3 } = test;
+  const { clientsMax, callsMax } = limitsOf(test);
   const methods = Object.entries(test.calls ?? {}).map(([type, args]) => ({
     type,
     generators: Object.entries(args),

@@ -3,27 +3,65 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
 import type { checkConcurrent, Env, Options, Result } from '../../concurrent/concurrent.ts';
+import type { Test } from '../../concurrent/options.ts';
+import { type Campaign, campaignKey } from '../../concurrent/search/campaign.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { modelFile } from '../models/located-model.ts';
 import { loadOwnModule, requireFrom } from '../models/own-module.ts';
 import { root } from '../repository.ts';
+import { processorMillis, shrinkingRemarks } from '../verify/failure-output.ts';
+import type { StoredRuns } from './stored-runs.ts';
+import { TestCorpus } from './test-corpus.ts';
 
 export interface TestJob {
   readonly seed: number;
-  readonly seconds: number;
-  readonly shrink: boolean;
+  readonly seconds?: number | undefined;
+  /** The limit on steps. */
+  readonly events?: number | undefined;
+  readonly shrinkSeconds: number;
   readonly jobs: number;
+  /** This process's share of the corpus. */
+  readonly stored: StoredRuns | undefined;
 }
 
-/** Undefined if the word means a model. */
-export async function locateTest(word: string): Promise<Options<unknown> | undefined> {
+export interface TestOutcome {
+  readonly result: Result;
+  /** What replaces that share, and how many of its runs were repeated. */
+  readonly stored?: StoredRuns;
+  readonly repeated?: number;
+}
+
+/** Undefined if the word means a model. Throws CommandError if the export is not an object of options. */
+export async function locateTest(word: string): Promise<Test | undefined> {
   const file = modelFile(word);
   if (file === undefined || basename(file).startsWith('model.')) return undefined;
-  const { model, test } = await loadOwnModule(file);
-  return model === undefined && typeof test === 'object' && test !== null
-    ? (test as Options<unknown>)
-    : undefined;
+  const { model, test } = await loadOwnModule(file, { mayAwait: true });
+  if (model !== undefined || test === undefined) return undefined;
+  if (typeof test === 'object' && typeof Object(test).create === 'function')
+    return { strategy: 'guided', ...(test as Test) };
+  throw new CommandError(
+    exitCodes.usage,
+    `${word} exports a \`test\` that ${typeof test === 'function' ? 'is a function' : 'has no function create'}`,
+    'Export the options of assertConcurrent: export const test = { create, calls, ... }',
+  );
+}
+
+/** The processor time for shrinking, from the first call of `mayShrink`. */
+class ShrinkBudget {
+  isSpent = false;
+  readonly #seconds: number;
+  #start: number | undefined;
+
+  constructor(seconds: number) {
+    this.#seconds = seconds;
+  }
+
+  mayShrink(): boolean {
+    this.#start ??= processorMillis();
+    this.isSpent ||= processorMillis() - this.#start > this.#seconds * 1000;
+    return !this.isSpent;
+  }
 }
 
 /** Processes that reset and change the same data would fail each other's runs. */
@@ -41,13 +79,13 @@ function withoutServers(env: Env): Env {
 /** It uses the `lockstep/concurrent` that the test imports. Throws CommandError for a mistake in the test. */
 export async function searchTest(
   word: string,
-  { seed, seconds, shrink, jobs }: TestJob,
-): Promise<Result> {
+  { seed, seconds, events, shrinkSeconds, jobs, stored }: TestJob,
+): Promise<TestOutcome> {
   // The standard output belongs to the report, and not to the logs of the code.
   process.stdout.write = process.stderr.write.bind(process.stderr);
   // Nor is our parent the process manager, to which a service may report that it is ready.
   delete process.send;
-  const { runs: _, ...test } = (await locateTest(word)) as Options<unknown>;
+  const { millisMax: _, ...test } = (await locateTest(word)) as Options<unknown>;
   // In a checkout, that entry imports the sources of the TLA+ engine.
   if (
     test.spec &&
@@ -55,16 +93,25 @@ export async function searchTest(
     existsSync(join(root, 'bin', 'bundle.js'))
   )
     createRequire(import.meta.url)('tsx/esm');
+  const corpus = stored && new TestCorpus(stored);
+  const budget = new ShrinkBudget(shrinkSeconds);
+  const campaign: Campaign = { stepsMax: events, mayShrink: () => budget.mayShrink(), corpus };
   try {
     const entry = await requireFrom(modelFile(word) as string, 'lockstep/concurrent');
-    return await (entry.checkConcurrent as typeof checkConcurrent)({
-      strategy: 'guided',
+    const result = await (entry.checkConcurrent as typeof checkConcurrent)({
       ...test,
+      ...{ [campaignKey]: campaign },
       create: (env) => test.create(jobs > 1 ? withoutServers(env) : env),
       seed,
-      millisMax: seconds * 1000,
-      ...(!shrink && { shrink }),
+      runs: Number.MAX_SAFE_INTEGER,
+      ...(seconds !== undefined && { millisMax: seconds * 1000 }),
+      ...(shrinkSeconds === 0 && { shrink: false }),
     });
+    const story = `${result.story}\n\n${shrinkingRemarks.unfinished}`;
+    return {
+      result: budget.isSpent && result.verdict === 'violation' ? { ...result, story } : result,
+      ...(corpus && { stored: corpus.stored(), repeated: corpus.repeated }),
+    };
   } catch (error) {
     throw new CommandError(exitCodes.usage, `${word}: ${Object(error).message ?? error}`);
   }

@@ -13,12 +13,12 @@ import { readText, shortPath } from '../repository.ts';
 
 type Exports = Readonly<Record<string, unknown>>;
 
-/** The exports of a file. Throws CommandError with the file, the place and the cause where it cannot be loaded. */
-export async function loadOwnModule(file: string): Promise<Exports> {
+/** The exports of a file. Throws CommandError with the file, the place and the cause where it cannot be loaded. With `mayAwait`, the file itself may use top-level `await`. */
+export async function loadOwnModule(file: string, { mayAwait = false } = {}): Promise<Exports> {
   readText(file);
   try {
     const path = resolve(file);
-    return await requireFrom(path, path);
+    return await requireFrom(path, path, mayAwait);
   } catch (error) {
     throw loadError(file, error);
   }
@@ -33,7 +33,11 @@ export function loadError(file: string, error: unknown): CommandError {
 }
 
 /** The same for whatever `from` may import: a package, the address of a file, `lockstep`. */
-export async function requireFrom(from: string, specifier: string): Promise<Exports> {
+export async function requireFrom(
+  from: string,
+  specifier: string,
+  mayAwait = false,
+): Promise<Exports> {
   const { requireTypeScript } = await import('./typescript.ts');
   const entries = new Map<string, Exports>([
     ['lockstep', await import('../../harness/lockstep.ts')],
@@ -47,7 +51,7 @@ export async function requireFrom(from: string, specifier: string): Promise<Expo
     const entry = entries.get(specifier);
     if (entry !== undefined) return entry;
     const path = specifier.startsWith('file:') ? fileURLToPath(specifier) : specifier;
-    return requireTypeScript(path, from) as Exports;
+    return requireTypeScript(path, from, mayAwait) as Exports | Promise<Exports>;
   } finally {
     Module.prototype.require = original;
   }

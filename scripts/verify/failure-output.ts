@@ -40,16 +40,17 @@ export function shrinkSecondsOf({ shrink, shrinkSeconds }: FailureFlags): number
   throw new CommandError(exitCodes.usage, '--no-shrink and --shrink-seconds cannot be combined');
 }
 
+export function processorMillis(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
 /** It counts processor time, so that a busy machine gives the same report as an idle one. */
 export function investigationOf(
   seconds: number,
   onFailure?: InvestigationOptions['onFailure'],
 ): Investigation {
-  const clock = (): number => {
-    const { user, system } = process.cpuUsage();
-    return (user + system) / 1000;
-  };
-  return new Investigation({ seconds, clock, onFailure });
+  return new Investigation({ seconds, clock: processorMillis, onFailure });
 }
 
 /** The brief report, with its summary in red. */
@@ -60,7 +61,7 @@ export function briefLines(failure: Failure | SoakFailure): readonly string[] {
   return [colors.red(head), ...rest, ...remark];
 }
 
-const shrinkingRemarks = {
+export const shrinkingRemarks = {
   skipped: 'The run is not shrunk, and the side at fault is not estimated (--shrink-seconds).',
   unfinished: 'Shrinking did not finish (--shrink-seconds), so the run may have needless events.',
 } as const;

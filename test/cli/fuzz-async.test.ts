@@ -1,6 +1,6 @@
 /** `lockstep fuzz` of a test of async code. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { root } from '../../scripts/repository.ts';
@@ -41,11 +41,77 @@ test('a violation stops all processes, and its token repeats it', async () => {
   });
 }, 240_000);
 
-test('a corpus is refused, and so is a server that the processes would share', async () => {
-  expect(await fuzz('', '--corpus', 'kept')).toMatchObject({
-    status: 64,
-    stderr: expect.stringContaining('does not support --corpus'),
+test('a corpus repeats an old failure, survives the fix, and is left alone if it cannot be used', async () => {
+  const always = 'always: ({ left }) => left >= 0,';
+  const flags = ['--corpus', 'kept', '--json'];
+  const search = async (more: string, events: string) =>
+    JSON.parse((await fuzz(more, ...flags, '--events', events, '--jobs', '1')).stdout);
+  const found = await search(always, '100000');
+  expect(found).toMatchObject({ verdict: 'violation', corpus: { read: 0 } });
+  const passed = JSON.parse((await fuzz('', ...flags, '--events', '1000')).stdout);
+  expect(passed).toMatchObject({ verdict: 'ok', corpus: { repeated: found.corpus.kept } });
+  expect(Math.floor(passed.steps / 100)).toBe(10);
+  expect(await search(always, '1')).toMatchObject({
+    verdict: 'violation',
+    corpus: { read: passed.corpus.kept },
   });
+
+  const [name, ...others] = readdirSync(join(own.path, 'kept'));
+  expect(others).toEqual([]);
+  const file = join(own.path, 'kept', name!);
+  const text = readFileSync(file, 'utf8');
+  for (const [bad, message] of [
+    [text.slice(0, 50), 'not JSON'],
+    [text.replace('"format":1', '"format":2'), 'A newer Lockstep'],
+    [text.replace('"client":[', '"client":[-'), 'damaged'],
+    ['{"format":1,"trails":[]}', 'another kind of search'],
+    [text.replaceAll('"buy"', '"constructor"'), 'no run of the corpus in kept fits'],
+  ] as const) {
+    writeFileSync(file, bad);
+    expect(await fuzz('', '--corpus', 'kept')).toMatchObject({
+      status: 64,
+      stderr: expect.stringContaining(message),
+    });
+    expect(readFileSync(file, 'utf8')).toBe(bad);
+  }
+}, 240_000);
+
+test('with a corpus, the same seed gives new runs', async () => {
+  const failure = async () =>
+    JSON.parse(
+      (
+        await fuzz(
+          'atEnd: () => false',
+          '--corpus',
+          'seeds',
+          '--jobs',
+          '1',
+          '--no-shrink',
+          '--json',
+        )
+      ).stdout,
+    ).token;
+  expect(await failure()).not.toBe(await failure());
+}, 240_000);
+
+test('the file of a test may await, unlike its imports, and must export the options', async () => {
+  const run = (file: string, text: string) => {
+    writeFileSync(join(own.path, file), text);
+    return own.run('fuzz', file, '--jobs', '1');
+  };
+  const waits = `const always = await new Promise((resolve) => setTimeout(resolve, 1, () => false));
+    export const test = { create: () => ({ go() {} }), calls: { go: {} }, always };`;
+  expect((await run('waits.ts', waits)).status).toBe(12);
+  writeFileSync(join(own.path, 'inner.ts'), waits);
+  expect((await run('outer.ts', "export { test } from './inner.ts';")).stderr).toContain(
+    'outer.ts cannot be loaded: inner.ts uses top-level await',
+  );
+  expect((await run('made.ts', 'export const test = () => ({});')).stderr).toContain(
+    'a `test` that is a function',
+  );
+}, 240_000);
+
+test('a server that the processes would share is refused', async () => {
   expect(await fuzz("create: (env) => env.wrap('db', {}, { real: true })")).toMatchObject({
     status: 64,
     stderr: expect.stringContaining('add --jobs 1'),

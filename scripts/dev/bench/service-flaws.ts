@@ -1,6 +1,7 @@
 /**
  * `npm run bench -- observe`: how soon a specification exposes flaws in ordinary async code, or with `without-spec` the client history.
  * The nine of fuzz/flaws.ts are planted in examples/replicated-service, and six in bench/services. Do not tune the search on those six.
+ * With `from-corpus`, each search begins with the corpus that a search of the correct code has left.
  */
 
 import { flaws as casPaxosFlaws } from '../../../bench/services/caspaxos/flaws.ts';
@@ -8,6 +9,7 @@ import { replicationTest as casPaxosTest } from '../../../bench/services/caspaxo
 import { flaws as raftFlaws } from '../../../bench/services/raft/flaws.ts';
 import { replicationTest as raftTest } from '../../../bench/services/raft/test.ts';
 import { checkConcurrent, type Env, type Options } from '../../../concurrent/concurrent.ts';
+import { campaignKey } from '../../../concurrent/search/campaign.ts';
 import type { Replica } from '../../../examples/replicated-service/replica.ts';
 import { replicationTest } from '../../../examples/replicated-service/test.ts';
 import { patch } from '../../../harness/conformance/model/mutant.ts';
@@ -15,6 +17,8 @@ import { createModuleGraph } from '../../../harness/conformance/mutants/module-g
 import { applyPatches, loadCompiler } from '../../../harness/conformance/mutants/patch.ts';
 import { moduleHost } from '../../../harness/files.ts';
 import { print } from '../../command/output.ts';
+import type { StoredRuns } from '../../fuzz/stored-runs.ts';
+import { TestCorpus } from '../../fuzz/test-corpus.ts';
 import { root } from '../../repository.ts';
 
 const file = 'examples/replicated-service/replica.ts';
@@ -104,20 +108,46 @@ export async function benchServiceFlaws(
   const all = [...allTests()];
   const named = all.filter(([name]) => names.includes(name));
   print(`runs and processor time until the first violation, with the seeds ${seeds.join(', ')}`);
-  for (const [name, load] of named.length > 0 ? named : all) {
+  const configured = async (load: () => Promise<object>): Promise<Test> => {
     const { object, spec, strategy: _, ...rest } = (await load()) as Required<Test>;
-    const test: Test = {
-      ...rest,
-      ...(hasSpec ? { spec } : { object }),
-      ...(guided && { strategy: 'guided' }),
-    };
+    return { ...rest, ...(hasSpec ? { spec } : { object }), ...(guided && { strategy: 'guided' }) };
+  };
+  const corpora = new Map<string, StoredRuns>();
+  const corpusFor = async (name: string, seed: number): Promise<TestCorpus> => {
+    const earlier = all.slice(0, all.findIndex(([other]) => other === name) + 1);
+    const [correct, load] = earlier.findLast(([other]) => other.startsWith('correct'))!;
+    const key = `${correct} ${seed}`;
+    if (!corpora.has(key)) corpora.set(key, await corpusOf(await configured(load), seed));
+    return new TestCorpus(corpora.get(key)!);
+  };
+  for (const [name, load] of named.length > 0 ? named : all) {
+    const test = await configured(load);
     const cells: string[] = [];
-    for (const seed of seeds)
-      cells.push(await search({ ...test, seed }, seconds ?? (hasSpec ? 15 : 60)));
+    for (const seed of seeds) {
+      const corpus = names.includes('from-corpus') ? await corpusFor(name, seed) : undefined;
+      const options = { ...test, seed, [campaignKey]: { corpus } };
+      cells.push(await search(options, seconds ?? (hasSpec ? 15 : 60)));
+    }
     if (name.startsWith('correct') && !cells.every((cell) => cell.startsWith('not in')))
       process.exitCode = 4;
     print(`${cells.map((cell) => cell.padStart(14)).join(' ')}  ${name}`);
   }
+}
+
+/** The runs of the search that leaves a corpus, and what is added to its seed. */
+const [corpusRuns, corpusSeedOffset] = [1000, 1000];
+
+async function corpusOf(test: Test, seed: number): Promise<StoredRuns> {
+  const corpus = new TestCorpus({ searches: 0, failed: [], rare: [] });
+  const options = {
+    ...test,
+    seed: seed + corpusSeedOffset,
+    runs: corpusRuns,
+    [campaignKey]: { corpus },
+  };
+  const { verdict, story } = await checkConcurrent(options);
+  if (verdict !== 'ok') throw new Error(story);
+  return corpus.stored();
 }
 
 const ended = new Error('the search has ended');

@@ -24,6 +24,8 @@ export interface Life {
   /** Whether it runs a file, with its own modules. */
   readonly isProgram: boolean;
   readonly onCrash: Set<() => void>;
+  /** It runs again, or has a visible effect, so a crash can no longer undo its earlier writes to connections. */
+  noteActivity(): void;
   /** Offers an uncaught error to the process's own handlers, and returns whether they took it. */
   readonly handle?: ((kind: string, error: unknown, promise?: unknown) => boolean) | undefined;
 }

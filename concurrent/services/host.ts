@@ -87,15 +87,22 @@ export class HostProcesses<T> {
     const { call, column } = control.owner ?? noCall;
     // The caller may be another host, so the answer comes from neither. See shared-memory.ts.
     const between = (answer: () => unknown): void => void control.enter({ call, column }, answer);
+    const settle =
+      <V>(answer: (value: V) => void) =>
+      (value: V): void => {
+        process.noteActivity();
+        answer(value);
+      };
     return new Promise((resolve, reject) => {
       const onCrash = (): void =>
         between(() => reject(this.#error(process.exit ? 'exited' : 'crashed')));
       process.onCrash.add(onCrash);
       const release = this.isStarting ? undefined : process.hold();
+      process.noteActivity();
       const result = control.enter({ ...(control.owner ?? noCall), process }, async () => body());
       between(() =>
         result
-          .then(resolve, reject)
+          .then(settle(resolve), settle(reject))
           .finally(() => process.onCrash.delete(onCrash))
           .finally(release),
       );

@@ -262,6 +262,50 @@ test('a crash alone can lose the answer to a request that took effect', async ()
   expect((await check({ create, scenario: [[{ type: 'ask' }]] })).kind).toBe('assert no answer');
 });
 
+/** Ways in which a host shows that it got past a write. `show` is called by whoever sees that. */
+const sequels: Record<string, (show: () => void, env: Env, other: net.Socket) => unknown> = {
+  'a timer': (show) => setTimeout(show, 5),
+  'a file': (show) => [fs.writeFileSync('sent', ''), show()],
+  'a wrapped request': (show, env) => env.work().then(show),
+  'another connection': (_, __, other) => other.write('sent'),
+};
+
+test.each(Object.entries(sequels))(
+  'the end of a crashed process follows its data, if %s shows that it was written',
+  async (_, sequel) => {
+    async function create(env: Env) {
+      const seen = { isShown: false, isLost: false };
+      const show = () => Object.assign(seen, { isShown: true });
+      const sockets: net.Socket[] = [];
+      const accept = (socket: net.Socket) => {
+        if (sockets.push(socket) === 1) return;
+        socket.write('data');
+        sequel(show, env, sockets[0]!);
+      };
+      const main = () => sockets.length === 0 && net.createServer(accept).listen(80);
+      await env.host('a', main, { faults: ['crash'] });
+      const connect = () =>
+        net
+          .connect(80, 'a')
+          .on('error', () => {})
+          .resume();
+      await once(connect().on('data', show), 'connect');
+      const ask = async () => {
+        const socket = connect();
+        socket.on('end', () => Object.assign(seen, { isLost: socket.bytesRead === 0 }));
+      };
+      return { ask, isPossible: () => !(seen.isShown && seen.isLost) };
+    }
+    const result = await check({
+      create,
+      scenario: [[{ type: 'ask' }]],
+      always: ({ isPossible }) => isPossible(),
+    });
+    expect(summary(result)).toBe('[ok]');
+  },
+  120_000,
+);
+
 test('hosts have their own pids', async () => {
   const result = await simulate(async (env) => {
     const [a, b] = [await env.host('a', () => process.pid), await env.host('b', () => process.pid)];

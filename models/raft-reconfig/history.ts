@@ -7,8 +7,6 @@
  */
 import type { Effect, Program, Protocol, Step } from 'lockstep/model';
 import type { Configuration, Entry } from '../../impl/raft/command.ts';
-import type { NamedStep } from '../../impl/raft/node/named-step.ts';
-import { advance, type Input } from '../../impl/raft/node/node.ts';
 import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
 import { entryAt, lastIndex, type Server, termAt } from '../../impl/raft/server.ts';
 
@@ -22,7 +20,11 @@ export type Fact = { readonly term: number; readonly index: number } & (
 );
 
 /** The step that has installed a snapshot and still waits for the log. */
-function installing({ waiting: [first], stable, candidates }: Node): NamedStep | undefined {
+export function installing({
+  waiting: [first],
+  stable,
+  candidates,
+}: Node): Node['waiting'][number] | undefined {
   const isNew = first !== undefined && first.state.snapshot.index > stable.applied;
   return isNew && candidates.older.index === first.state.snapshot.index ? first : undefined;
 }
@@ -32,29 +34,26 @@ export function durableServer(node: Node): Server {
   return installing(node)?.state ?? node.stable;
 }
 
-/** A step that has become durable, and the server before it. */
-export interface DurableStep extends NamedStep {
-  readonly from: Server;
+/** The indexes of the entries that a leader has appended between two of its states. */
+export function newIndexes(from: Server, to: Server): readonly number[] {
+  const last = lastIndex(from);
+  return Array.from({ length: lastIndex(to) - last }, (_, offset) => last + offset + 1);
 }
 
-export function durableSteps(
-  options: NodeOptions,
-  node: Node,
-  input: Input,
-): readonly DurableStep[] {
-  const taken = advance(options, node, input);
-  if (taken === undefined) return [];
-  const [counted, early] = [installing(node), installing(taken.node)];
-  const steps = [...taken.released, ...(early ? [early] : [])].filter((step) => step !== counted);
-  return steps.map((step, at) => ({ ...step, from: steps[at - 1]?.state ?? durableServer(node) }));
+function durableFacts(was: Node, is: Node): readonly Fact[] {
+  if (was.mode !== 'running') return recovered(was, is);
+  const released = was.waiting.filter((step) => !is.waiting.includes(step));
+  const states = [...released.map(({ state }) => state), durableServer(is)];
+  return states.flatMap((state, at) => factsOf(states[at - 1] ?? durableServer(was), state));
 }
 
-function factsOf({ from, state }: DurableStep): readonly Fact[] {
+function factsOf(from: Server, state: Server): readonly Fact[] {
   const { currentTerm: term, snapshot, commitIndex } = state;
   if (snapshot.index > from.applied) return [{ type: 'installed', term, index: snapshot.index }];
   if (state.role !== 'Leader') return [];
-  if (commitIndex > from.commitIndex) return [{ type: 'committed', term, index: commitIndex }];
-  return lastIndex(state) === lastIndex(from) ? [] : [appended(state, lastIndex(state))];
+  const facts = newIndexes(from, state).map((index) => appended(state, index));
+  if (commitIndex > from.commitIndex) facts.push({ type: 'committed', term, index: commitIndex });
+  return facts;
 }
 
 function appended(server: Server, index: number): Fact {
@@ -71,21 +70,16 @@ function recovered(before: Node, { checkpoint, server }: Node): readonly Fact[] 
 /** Only syncs and messages can make an entry durable or committed. */
 export function withHistory(protocol: Protocol, options: NodeOptions): Protocol {
   const server: Program<Node> = protocol.program(options.servers[0] as string);
-  const recorded = (node: Node, input: Input, step: Step<Node> | undefined) => {
+  const recorded = (node: Node, step: Step<Node> | undefined) => {
     if (step === undefined) return undefined;
-    const facts =
-      durableServer(step.state) === durableServer(node)
-        ? recovered(node, step.state)
-        : durableSteps(options, node, input).flatMap(factsOf);
+    const facts = durableFacts(node, step.state);
     const records = facts.map((record): Effect => ({ kind: 'persist', record }));
     return { ...step, effects: [...records, ...step.effects] };
   };
   const recording: Program<Node> = {
     ...server,
-    receive: (node, message) =>
-      recorded(node, { type: 'message', message } as Input, server.receive(node, message)),
-    synced: (node, tag, outcome) =>
-      recorded(node, { type: 'synced', tag, outcome }, server.synced?.(node, tag, outcome)),
+    receive: (node, message) => recorded(node, server.receive(node, message)),
+    synced: (node, tag, outcome) => recorded(node, server.synced?.(node, tag, outcome)),
   };
   return {
     ...protocol,

@@ -2,21 +2,17 @@
  * Servers whose writes are durable at once, for the scopes of refine that have no crash. Each pending sync would multiply the
  * worlds. The main scope, replay and the soak have slow disks.
  */
-import type { Effect, Program, Protocol, Step, World } from 'lockstep/model';
+import type { Effect, Program, Protocol, Step } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
-import { advance, type Input } from '../../impl/raft/node/node.ts';
-import type { Node, NodeOptions } from '../../impl/raft/node/node-state.ts';
+import type { Input } from '../../impl/raft/node/node.ts';
+import type { Node } from '../../impl/raft/node/node-state.ts';
 
 const storage: readonly string[] = ['write', 'truncate', 'rename', 'remove', 'sync'];
-const instant = new WeakSet<Protocol['program']>();
 
 /** Only a restart reads the ring, and only a clock reads a duration. Without both, more worlds are equal. */
 const emptyRing: Node['log'] = { start: 1, entries: [], durable: [], synced: 0, syncing: 0 };
 const untimed = (effect: Effect): Effect =>
   effect.kind === 'setTimer' ? { ...effect, ticks: 1 } : effect;
-
-const syncsIn = (effects: readonly Effect[]): readonly string[] =>
-  effects.flatMap((effect) => (effect.kind === 'sync' ? [effect.tag] : []));
 
 /**
  * A server completes its syncs within the step. It also takes the input `{ type: 'message', message }`, with which a workload
@@ -57,32 +53,10 @@ export function withInstantDisk(
   };
   const validateInput: Protocol['validateInput'] = (input, node) =>
     (input as Input | null)?.type === 'message' ? undefined : protocol.validateInput?.(input, node);
-  instant.add(program);
   return { ...protocol, program, validateInput };
 }
 
 /** The event with which a workload gives a server a message. */
 export function handTo(message: Message) {
   return { type: 'input', node: message.dest, input: { type: 'message', message } } as const;
-}
-
-export interface Handled {
-  readonly node: Node;
-  readonly input: Input;
-}
-
-/** The inputs that a server handles in one event: its own, and with an instant disk the ends of the syncs that follow. */
-export function inputsOf(world: World, options: NodeOptions, first: Handled): readonly Handled[] {
-  if (!instant.has(world.protocol.program)) return [first];
-  const handled: Handled[] = [];
-  const inputs = [first.input];
-  let { node } = first;
-  for (const input of inputs) {
-    handled.push({ node, input });
-    const taken = advance(options, node, input);
-    node = taken?.node ?? node;
-    for (const tag of syncsIn(taken?.effects ?? []))
-      inputs.push({ type: 'synced', tag, outcome: 'ok' });
-  }
-  return handled;
 }

@@ -9,7 +9,7 @@ import { entryAt, lastIndex, type Read, type Server } from '../../impl/raft/serv
 import { uninterrupted } from '../lib/whole-step.ts';
 import { nodeOf } from './abstraction.ts';
 
-interface Change {
+export interface Change {
   readonly from: Server;
   readonly to: Server;
   readonly message: Message | undefined;
@@ -39,34 +39,44 @@ export function announced({ waiting }: Node, effects: readonly Effect[]): Node['
 
 /** The steps that become durable in an event, each with the server after it or after a later step of the same input. */
 export function observedSteps(context: MappingContext): readonly (Observed & Pick<Change, 'to'>)[] {
+  const { earlier, last, isCut } = durableChanges(context);
+  const stepsOf = (change: Change) => explain(change).map((step) => ({ ...step, to: change.to }));
+  const final = last.flatMap(stepsOf);
+  return [
+    ...earlier.flatMap(stepsOf),
+    ...(isCut ? final.slice(0, final.findLastIndex(({ sent }) => sent) + 1) : final),
+  ];
+}
+
+/** The change of a waiting step, which keeps the message that it has handled. */
+export function changeOf(
+  from: Server,
+  { state, action, effects }: Node['waiting'][number],
+): Change {
+  return { from, to: state, message: action?.[2] as Message, sent: sendsIn(effects) };
+}
+
+/** What becomes durable in an event: the steps that had waited, and then the rest as one change. A crash may cut that one. */
+export function durableChanges(
+  context: MappingContext,
+): Record<'earlier' | 'last', readonly Change[]> & { readonly isCut?: boolean } {
   const { before, node, event, effects } = context;
   const [was, is] = [before, uninterrupted(context)].map(
     (world) => nodeOf(world, node).state as Node | undefined,
   );
-  if (was?.mode !== 'running' || is === undefined) return [];
+  if (was?.mode !== 'running' || is === undefined) return { earlier: [], last: [] };
   const isCut = 'crashAfter' in event && event.crashAfter !== undefined;
   const released = isCut
     ? announced(was, effects)
     : was.waiting.filter((step) => !is.waiting.includes(step));
-  const stepsTo = (to: Server, at: number, message: unknown, sent: readonly Message[]) => {
-    const from = released[at - 1]?.state ?? was.stable;
-    if (from === to && sent.length === 0) return [];
-    return explain({ from, to, message: message as Message, sent }).map((step) => ({
-      ...step,
-      to,
-    }));
-  };
-  // A waiting step keeps the message that it has handled.
-  const earlier = released.flatMap((step, at) =>
-    stepsTo(step.state, at, step.action?.[2], sendsIn(step.effects)),
-  );
+  const serverBefore = (at: number) => released[at - 1]?.state ?? was.stable;
+  const earlier = released.map((step, at) => changeOf(serverBefore(at), step));
   const rest = sendsIn(effects).slice(released.flatMap((step) => step.effects).length);
   const given = event.type === 'input' ? Object(event.input) : event;
-  const last = stepsTo(is.stable, released.length, given.message ?? was.checkpoint?.why, rest);
-  return [
-    ...earlier,
-    ...(isCut ? last.slice(0, last.findLastIndex(({ sent }) => sent) + 1) : last),
-  ];
+  const message = given.message ?? was.checkpoint?.why;
+  const last = { from: serverBefore(released.length), to: is.stable, message, sent: rest };
+  const isVisible = ({ from, to, sent }: Change) => from !== to || sent.length > 0;
+  return { earlier: earlier.filter(isVisible), last: [last].filter(isVisible), isCut };
 }
 
 const when = (holds: unknown, step: Observed): readonly Observed[] => (holds ? [step] : []);

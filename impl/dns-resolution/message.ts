@@ -79,9 +79,6 @@ export interface Published {
 
 export type DnsEffect = Effect<Message, Published | BlockTaken | 'started', readonly DnsRecord[]>;
 
-/** The most records in an answer. This limits CNAME chains, and the servers of a zone. */
-export const recordsMax = 8;
-
 /** The root contains every name; `b.example` is within `example`, and `bexample` is not. */
 export function isWithin(name: string, zone: string): boolean {
   return zone === '' || name === zone || name.endsWith(`.${zone}`);

@@ -16,10 +16,11 @@ export interface Delegation {
 /** The names of servers that have failed to answer, the latest last. */
 export type Failures = readonly string[];
 
-/** The most servers whose failure is remembered. */
-export const failuresMax = 8;
-
-export function withFailure(failures: Failures, { name }: NameServer): Failures {
+export function withFailure(
+  failures: Failures,
+  { name }: NameServer,
+  failuresMax: number,
+): Failures {
   return [...failures.filter((other) => other !== name), name].slice(-failuresMax);
 }
 

@@ -15,7 +15,6 @@ import {
   type Published,
   type Question,
   questionFor,
-  recordsMax,
   typeOf,
 } from './message.ts';
 import type { Setting } from './options.ts';
@@ -66,6 +65,7 @@ export function answer<State extends Authoritative>(
   state: State,
   query: MessageOf<'Question'>,
 ): Step<State, DnsEffect> {
+  const { recordsMax } = state.setting;
   const records: DnsRecord[] = [];
   let name: string | undefined = query.name;
   while (name !== undefined && records.length < recordsMax) {

@@ -36,6 +36,8 @@ export interface PrimaryBackupOptions {
   readonly lagMax?: number;
   /** The number of log entries that a replica retains. A backup that lacks more gets a snapshot. Default: 1000. */
   readonly logMax?: number;
+  /** A backup that lacks more entries than this gets them like a snapshot: one message at a time. Default: 32. */
+  readonly resendMax?: number;
   /** For how many heartbeats acknowledgements may wait for a replica that joins. With 0, a distant one joins only when the load pauses. Default: 3. */
   readonly catchUpBeats?: number;
   /** Default: no limit. */
@@ -70,7 +72,8 @@ function settingOf(options: PrimaryBackupOptions): Setting {
   checkPositive({ logMax, epochMax: options.epochMax ?? 1, minInSync: minInSync ?? 1 });
   if (!(lagMax >= 0) || Math.floor(lagMax) !== lagMax)
     throw new RangeError('lagMax must be a whole number, and at least 0');
-  const { catchUpBeats = 3 } = options;
+  const { catchUpBeats = 3, resendMax = 32 } = options;
+  checkPositive({ resendMax });
   if (!Number.isInteger(catchUpBeats) || catchUpBeats < 0)
     throw new RangeError('catchUpBeats must be a whole number, and at least 0');
   const servers = [...replicas, ...standbys];
@@ -84,6 +87,7 @@ function settingOf(options: PrimaryBackupOptions): Setting {
     mode,
     lagMax,
     logMax,
+    resendMax,
     catchUpBeats,
     minInSync,
     checksQuorum,
@@ -147,6 +151,7 @@ export function primaryBackup(options: PrimaryBackupOptions): Protocol {
         'zones',
         'lagMax',
         'logMax',
+        'resendMax',
         'catchUpBeats',
         'epochMax',
         'asks',

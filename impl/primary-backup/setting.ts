@@ -20,6 +20,7 @@ export interface Setting {
   readonly mode: Mode;
   readonly lagMax: number;
   readonly logMax: number;
+  readonly resendMax: number;
   readonly catchUpBeats: number;
   readonly minInSync?: number | undefined;
   readonly checksQuorum: boolean;

@@ -162,15 +162,12 @@ function retime(
   const is = due(options, after);
   // Every update of a page cancels its timer, so a hot page would not be flushed until the log is full.
   const isHalfFull = 2 * after.log.entries.length > capacity(options.log);
-  const isBehind = loggedPages(after.log).length > backlogMax;
+  const isBehind = loggedPages(after.log).length > options.backlogMax;
   const sets = is
     .filter((timer) => !was.includes(timer))
     .map((timer) => setTimer(timer, ticksOf(timer, isBehind || isHalfFull)));
   return [...sets, ...was.filter((timer) => !is.includes(timer)).map(cancelTimer)];
 }
-
-/** With more pages than this in the log, pages are flushed without delay. Otherwise the log would grow with the write rate. */
-const backlogMax = 8;
 
 function ticksOf(timer: string, isBehind: boolean): number {
   const what = timerParts(timer)[0] as keyof typeof ticks;

@@ -41,6 +41,7 @@ export interface StoreOptions {
   /** The largest LSN. It bounds the state space for `refine`. */
   readonly lsnMax: Lsn;
   readonly idleTicks: number;
+  readonly backlogMax: number;
 }
 
 export type Phase = 'active' | 'committing' | 'rolling back';

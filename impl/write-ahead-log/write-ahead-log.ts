@@ -28,6 +28,8 @@ export interface WalOptions {
   readonly lsnMax?: number;
   /** The store rolls back a client's transaction that makes no progress for this long. Default: 100. */
   readonly idleTicks?: number;
+  /** With more pages than this in the log, pages are flushed without delay, so that the log does not grow with the write rate. Default: 8. */
+  readonly backlogMax?: number;
   /**
    * How many numbers a client reserves with one durable write, 1,000,000 by default: a crash skips the unused ones
    * (impl/lib/client/request-numbers.ts).
@@ -64,19 +66,20 @@ export function writeAheadLog(wal: WalOptions): Protocol<WalProgram> {
       ...wal,
       blockBytes: options.pageBytes,
       idleTicks: options.idleTicks,
+      backlogMax: options.backlogMax,
       numbersAtOnce: blockOf(wal.numbersAtOnce),
     },
     {
       fixed: ['pages', 'segments', 'segmentFrames', 'blockBytes', 'numbersAtOnce'],
-      changeable: ['clients', 'lsnMax', 'idleTicks'],
+      changeable: ['clients', 'lsnMax', 'idleTicks', 'backlogMax'],
     },
   );
 }
 
 export function storeOptions(wal: WalOptions): StoreOptions {
   const { blockBytes = 512, segments, segmentFrames, pages } = wal;
-  const { lsnMax = Number.POSITIVE_INFINITY } = wal;
-  checkPositive({ blockBytes, segments, segmentFrames, lsnMax });
+  const { lsnMax = Number.POSITIVE_INFINITY, backlogMax = 8 } = wal;
+  checkPositive({ blockBytes, segments, segmentFrames, lsnMax, backlogMax });
   const log = {
     frameBytes: blockBytes,
     segments,
@@ -92,6 +95,7 @@ export function storeOptions(wal: WalOptions): StoreOptions {
     pageBytes: blockBytes,
     valueBytesMax: valueBytesMax(wal, blockBytes),
     lsnMax,
+    backlogMax,
     idleTicks: idleTicksOf(wal.idleTicks),
   };
 }

@@ -53,10 +53,12 @@ export const invariants = [
     const { size } = cache.entries;
     return (
       Math.max(size, forStubs.length) <= setting.capacity &&
-      state.lookups.size <= 4 * forStubs.length &&
+      state.lookups.size <= (setting.depthMax + 1) * forStubs.length &&
       Math.max(cache.byExpiry.size, cache.byPosition.size) <= size &&
-      failures.length <= 8 &&
-      all(state).every(({ untried, depth }) => untried.length < 8 && depth <= 3)
+      failures.length <= setting.failuresMax &&
+      all(state).every(
+        ({ untried, depth }) => untried.length < setting.recordsMax && depth <= setting.depthMax,
+      )
     );
   }),
   nodeInvariant<Resolver>('a record with a TTL of 0 is not cached', isResolver, ({ cache }) =>
@@ -111,8 +113,8 @@ export const stepProperties = [
       return is === undefined || is.position === was?.position;
     },
   ),
-  stepProperty<Resolver>('a reply has at most eight records', atResolver, (step) =>
-    sent(step, 'Resolved').every(({ records }) => records.length <= 8),
+  stepProperty<Resolver>('a reply has at most recordsMax records', atResolver, (step) =>
+    sent(step, 'Resolved').every(({ records }) => records.length <= step.after.setting.recordsMax),
   ),
   stepProperty<Resolver>(
     'a stub is answered or keeps waiting, unless the table is full',

@@ -26,7 +26,7 @@ export const recorded = {
   mutants: {
     "there is no bailiwick check": 19,
     "a server renews its own delegation": 3,
-    "the port of a response is not checked": 3,
+    "the port of a response is not checked": 1,
     "every cache hit restarts the TTL": 4,
     "a failed lookup evicts the stale answer": 1,
     "a cycle of delegations without glue is not detected": 8,

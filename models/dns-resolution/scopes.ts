@@ -63,6 +63,9 @@ export const settings = defineSettings({
             .map(([length, kind]) => cycleOf(length, kind)),
         },
       ),
+      depthMax: fc.constantFrom(3, 3, 1, 2),
+      recordsMax: fc.constantFrom(8, 3),
+      failuresMax: fc.constantFrom(8, 1, 2),
     }),
   scope({ servers: { roots, zone, isNamed }, seconds, soa, labels, cycle = [], ...sizes }) {
     const setting: Setting = {

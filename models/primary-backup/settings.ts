@@ -50,6 +50,7 @@ export const settings = defineSettings({
       checksQuorum: fc.constantFrom(true, true, false),
       loss: fc.constantFrom(null, null, 'announced', 'unannounced', 'default'),
       keys: similarNames(fc, 2),
+      resendMax: fc.constantFrom(32, 1),
     }),
   scope({ cluster, loss, keys, ...options }) {
     const servers = nodeNames('n', cluster.servers);

@@ -25,7 +25,7 @@ export const recorded = {
     "recovery does not redo winners": 3,
     "a failed sync is retried, and its success is trusted": 3,
     "the control file is renamed, but its folder is not synced": 1,
-    "the log is truncated before the pages of its records are durable": 1,
+    "the log is truncated before the pages of its records are durable": 2,
     "frames that survived behind a hole are left there": 3,
   },
 };

@@ -70,6 +70,7 @@ export const settings = defineSettings({
         numbersAtOnce: fc.constantFrom(1, 2),
         idleTicks: fc.constantFrom(45, 70),
         isEmbedded: fc.constantFrom(false, false, false, true),
+        backlogMax: fc.constantFrom(8, 1),
       })
       .map(({ ring: [segments, segmentFrames], ...rest }) => ({
         segments,

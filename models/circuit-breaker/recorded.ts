@@ -5,6 +5,7 @@ export const recorded = {
     "MCCircuitBreakerLarge.cfg": [6268, 61667, 34],
     "MCCircuitBreakerForget.cfg": [494, 3573, 17],
     "MCCircuitBreakerLiveness.cfg": [638, 4715, 25],
+    "MCCircuitBreakerEvict.cfg": [254, 1225, 17],
   },
   costs: {
     "messagesPerOperation": 4.03,

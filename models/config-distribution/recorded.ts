@@ -5,7 +5,7 @@ export const recorded = {
     "MCConfigDistributionFaults.cfg": [1818, 10641, 19],
     "MCConfigDistributionDeltas.cfg": [3445, 14904, 13],
     "MCConfigDistributionLiveness.cfg": [995, 4611, 15],
-    "MCSchedule.cfg": [2058, 10612, 15],
+    "MCSchedule.cfg": [11466, 58611, 15],
   },
   costs: {
     "messagesPerOperation": 2.4,

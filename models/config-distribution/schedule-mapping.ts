@@ -1,10 +1,11 @@
 /** The mapping to specs/config-distribution/Schedule.tla. A history without a clock stays in the initial state. */
 import { createWorld, defineSignature, stutter, timeOf, type World } from 'lockstep/model';
+import { cached } from '../lib/cached.ts';
 import { clusterOf, control } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'Schedule',
-  variables: ['uptime', 'wait'],
+  variables: ['offset', 'uptime', 'wait'],
   actions: { Poll: ['p'], WriteSnapshot: [], Elapse: ['ticks'], Crash: ['n'], Restart: ['n'] },
 });
 
@@ -13,7 +14,12 @@ const down = -1;
 /** In the order of their numbers in the specification. */
 const nodesOf = (world: World): readonly string[] => [...clusterOf(world).proxies, control];
 
-const initialStates = new WeakMap<object, ReturnType<typeof timersOf>>();
+/** The offsets are read from the first timers. */
+const initialState = cached((protocol: World['protocol']) => {
+  const timers = timersOf(createWorld(protocol));
+  const offsets = [...timers.wait].slice(0, -1).map(([proxy, wait]) => [proxy, wait - 1] as const);
+  return { ...timers, offset: new Map(offsets) };
+});
 
 function timersOf(world: World): Record<'uptime' | 'wait', ReadonlyMap<number, number>> {
   const [uptime, wait] = [new Map<number, number>(), new Map<number, number>()];
@@ -33,12 +39,10 @@ function ofNode(action: 'Poll' | 'Crash' | 'Restart', world: World, node: string
 }
 
 export const scheduleMapping = spec.mapping({
-  abstraction(world) {
-    if (world.clock !== undefined) return timersOf(world);
-    const initial = initialStates.get(world.protocol) ?? timersOf(createWorld(world.protocol));
-    initialStates.set(world.protocol, initial);
-    return initial;
-  },
+  abstraction: (world) => ({
+    ...initialState(world.protocol),
+    ...(world.clock && timersOf(world)),
+  }),
   actions: {
     timer: ({ node, after }) =>
       node === control ? ['WriteSnapshot'] : ofNode('Poll', after, node),

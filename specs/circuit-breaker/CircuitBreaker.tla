@@ -22,7 +22,7 @@ CONSTANTS
     Window,     \* the size of the sliding window, in calls
     Threshold,  \* the failures in the window that open a circuit
     Probes,     \* the successful probes that close it
-    MaxShards,  \* the capacity of the breaker's LRU table
+    MaxShards,  \* the capacity of the breaker's table
     Once        \* the identifiers that are never reused
 
 ASSUME Steady \subseteq Shard /\ Once \subseteq Call
@@ -103,21 +103,25 @@ Count(k, c, ok) ==
 (***************************************************************************)
 Put(s, k) == circuit' = [circuit EXCEPT ![s] = k]
 
-\* A new shard evicts the least recently called one from a full table.
-Evicted(s) ==
-    IF s \in Tracked \/ Len(used) < MaxShards THEN {} ELSE {Head(used)}
+\* A new shard evicts one from a full table: the least recently called, or any
+\* whose circuit has nothing to lose. Evicting another could keep the circuit
+\* of a popular shard from opening, or from staying open.
+IsIdle(t) == circuit[t] = Fresh("closed")
+Evictions(s) ==
+    IF s \in Tracked \/ Len(used) < MaxShards THEN {{}}
+    ELSE {{t} : t \in {u \in Tracked : u = Head(used) \/ IsIdle(u)}}
 
-Use(s) ==
-    used' = Append(
-        SelectSeq(used, LAMBDA t : t \notin {s} \cup Evicted(s)), s)
+Use(s, evicted) ==
+    used' = Append(SelectSeq(used, LAMBDA t : t \notin {s} \cup evicted), s)
 
 \* The circuit admits the call, and the breaker forwards it.
 Begin(c, s) ==
     /\ c \notin InFlight \cup over
     /\ Admits(circuit[s])
-    /\ Use(s)
-    /\ circuit' = [t \in Shard |->
-            IF t \in Evicted(s) THEN Fresh("closed")
+    /\ \E evicted \in Evictions(s) :
+        /\ Use(s, evicted)
+        /\ circuit' = [t \in Shard |->
+            IF t \in evicted THEN Fresh("closed")
             ELSE IF t = s THEN [circuit[s] EXCEPT !.current = @ \cup {c}]
             ELSE circuit[t]]
     /\ target' = [d \in InFlight \cup {c} |-> IF d = c THEN s ELSE target[d]]
@@ -128,7 +132,7 @@ Begin(c, s) ==
 Reject(c, s) ==
     /\ c \notin InFlight \cup over
     /\ ~Admits(circuit[s])
-    /\ Use(s)
+    /\ Use(s, {})
     /\ over' = over \cup {d \in {c} : d \in Once}
     /\ UNCHANGED <<healthy, circuit, target, answers>>
 

@@ -72,7 +72,7 @@ PutForAll(s, k) == circuit' = [t \in Shard |-> k]
 RejectCounting(c, s) ==
     /\ c \notin InFlight \cup over
     /\ ~Admits(circuit[s])
-    /\ Use(s)
+    /\ Use(s, {})
     /\ Put(s, Fresh("open"))
     /\ over' = over \cup (Once \cap {c})
     /\ UNCHANGED <<healthy, target, answers>>

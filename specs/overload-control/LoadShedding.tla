@@ -103,15 +103,23 @@ Tell(r, answer) ==
 (***************************************************************************)
 (* The load shedder.                                                       *)
 (***************************************************************************)
-\* A request joins the queue. An overflow sheds the last in the service order.
+\* An overflow may shed any request of the lowest priority. A standing queue
+\* must keep its newest ones, on which the goodput depends (Goodput.tla).
+Sheddable(queue) ==
+    LET IsUrgent(i) == queue[i].request \in Urgent
+    IN  IF IsStanding THEN {Last(queue)}
+        ELSE {i \in DOMAIN queue : IsUrgent(i) <=> IsUrgent(Last(queue))}
+
+\* A request joins the queue. If that overflows, one request is shed.
 Arrive(r) ==
     LET longer == Append(line, [request |-> r, waited |-> 0])
-        last == Last(longer)
+        queued == [place EXCEPT ![r] = "line"]
     IN  /\ place[r] = "way"
-        /\ line' = IF IsFull THEN Without(longer, last) ELSE longer
-        /\ place' = [q \in Request |->
-                        IF IsFull /\ q = longer[last].request THEN "refused"
-                        ELSE IF q = r THEN "line" ELSE place[q]]
+        /\ IF IsFull
+           THEN \E i \in Sheddable(longer) :
+                /\ line' = Without(longer, i)
+                /\ place' = [queued EXCEPT ![longer[i].request] = "refused"]
+           ELSE line' = longer /\ place' = queued
         /\ UNCHANGED <<standing, told>>
 
 \* The first request in the service order is admitted.

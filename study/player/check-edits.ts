@@ -51,9 +51,9 @@ export type Check = readonly [
 const limits = { statesMax: 3_000_000, secondsMax: 300 };
 const historiesMax = 40;
 /** The page's copy of a model lacks these. It has the events of the scenarios, but not their assertions. */
-const notInPage = (['configs', 'scenarios', 'soak.checks', 'soak.bounds'] as const).map(
-  (kind): Account => ({ kind, name: '', count: 0, required: false }),
-);
+const notInPage = (
+  ['configs', 'scenarios', 'soak.checks', 'soak.bounds', 'soak.stress'] as const
+).map((kind): Account => ({ kind, name: '', count: 0, required: false }));
 /** A recording has the last stops of a long run. */
 const stopsMax = 120;
 

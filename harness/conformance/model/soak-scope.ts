@@ -173,7 +173,7 @@ export interface SoakBounds<Setting = Any> {
   readonly failoverTicks?: Bound<Setting>;
   /** One client's longest wait for a success without faults. If stated, the two bounds above hold for each client too. */
   readonly starvationTicks?: Bound<Setting>;
-  /** The share of calls that do not succeed without faults. */
+  /** The share of calls that end in an error without faults. */
   readonly errorRate?: Bound<Setting>;
   /** The same in the second half of a fault in `survives`. */
   readonly errorRateWithFault?: Bound<Setting>;
@@ -244,6 +244,12 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   readonly giveUpTicks?: PerSetting<Setting, number>;
   /** Which outcomes count as service. Default: `ok`. */
   readonly isSuccess?: (outcome: Outcome<Any>, operation: Any) => boolean;
+  /** Which of the other outcomes are errors. An expected refusal is none, but its client still waits for a success. Default: all. */
+  readonly isError?: (
+    outcome: Outcome<Any>,
+    operation: Any,
+    view: SoakView<Setting, Memory>,
+  ) => boolean;
   /** For a protocol without calls: the steps that count as successes. */
   readonly isProgress?: (step: TimedStep<Any>) => boolean;
   /** Inputs, calls, crashes and restarts by an operator or the environment. It is asked in every phase. */

@@ -30,6 +30,14 @@ export const stressConditions = [...stressRuns, 'other options'] as const;
 
 export type StressCondition = (typeof stressConditions)[number];
 
+/** The fields of `stress` that state a requirement, each with the only condition that checks it. */
+export const stressClaims = [
+  ['adaptsToDelay', 'long delay'],
+  ['servesWithout', 'lost message type'],
+  ['convergence', 'catch-up under load'],
+  ['keepsRate', 'late timers'],
+] as const;
+
 /**
  * The field `stress` of a soak. These are its conditions:
  *

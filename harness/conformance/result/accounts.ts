@@ -20,6 +20,7 @@ const zeroTexts = {
   compaction: () => 'no program with `compacted` had records, so `compaction` was never checked',
   'soak.checks': (name) => `the check "${name}" was never decided`,
   'soak.bounds': (name) => `the bound ${name} is stated, but no run measured it`,
+  'soak.stress': (name) => `stress.${name} is stated, but its condition was never applied`,
   faults: (name) => `the fault '${name}' was never injected`,
   settings: () => 'no history with a drawn setting had a workload',
   survives: (name) => `no history settled with ${name || 'a node'} of \`survives\` down`,

@@ -2,6 +2,7 @@
 import { type Fault, usualFaults } from '../../simulation/fault.ts';
 import type { Model } from '../model/model.ts';
 import { hasSpecification } from '../model/no-specification.ts';
+import { stressClaims } from '../model/stress-scope.ts';
 import type { AccountKind } from '../result/accounts.ts';
 
 /** `soakModel` accepts a model with only the fields that it needs. */
@@ -38,6 +39,8 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
     Object.entries(soak?.bounds ?? {}).flatMap(([name, bound]) =>
       bound === undefined || 'waived' in Object(bound) ? [] : [name],
     ),
+  'soak.stress': ({ soak }) =>
+    stressClaims.flatMap(([claim]) => (soak?.stress?.[claim] ? [claim] : [])),
   faults: ({ replay }) => replay.faults,
   settings: ({ replay }) => oneIf(replay.settings),
   survives: ({ replay }) => (replay.survives ?? []).map((nodes) => survivorName(replay, nodes)),
@@ -77,6 +80,7 @@ export function isRequiredOfRuns(model: Declaring, kind: AccountKind, name: stri
     case 'scenarios':
     case 'soak.checks':
     case 'soak.bounds':
+    case 'soak.stress':
       return false;
     case 'timed':
       return clock !== undefined || model.soak === undefined;

@@ -72,11 +72,11 @@ export class Load {
   }
 
   onReturn({ process: client, operation }: RecordedOperation, outcome: Outcome): void {
-    const { driver, meter } = this.#around;
-    const { isSuccess, load, arrivalTicks } = this.#plan.model.soak;
+    const { driver, meter, view } = this.#around;
+    const { isSuccess, isError, load, arrivalTicks } = this.#plan.model.soak;
     const succeeded = isSuccess?.(outcome, operation) ?? outcome.type === 'ok';
     if (succeeded) meter.succeeded(client);
-    else meter.failed(client);
+    else meter.failed(client, isError?.(outcome, operation, view()));
     const unread = this.unread.get(client);
     if (unread !== undefined) {
       if (succeeded && unread[0] === operation) unread.shift();

@@ -25,7 +25,7 @@ export interface Phase extends Traffic {
   readonly traffic: Map<string, Traffic>;
   readonly successesOf: Map<NodeId, number>;
   successes: number;
-  /** The calls of the served clients that have ended, and those of them that did not succeed. */
+  /** The calls of the served clients that have ended, and those of them that were errors. */
   ended: number;
   errors: number;
   /** When each client first had a success with a call from this phase. */
@@ -101,10 +101,10 @@ export class Meter {
   }
 
   /** A call has ended without success. Without `client`: an arrival found no free client. */
-  failed(client?: NodeId): void {
+  failed(client?: NodeId, isError = true): void {
     if (client !== undefined && !this.phase.served.includes(client)) return;
     this.phase.ended += 1;
-    this.phase.errors += 1;
+    if (isError) this.phase.errors += 1;
   }
 
   succeeded(client: NodeId): void {

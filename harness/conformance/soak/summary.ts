@@ -1,6 +1,11 @@
 /** Adds up the runs of a soak: the figures, the status of each bound, and what is too little evidence. */
 
-import { type StressRun, stressConditions } from '../model/stress-scope.ts';
+import {
+  extendedRuns,
+  type StressRun,
+  stressClaims,
+  stressConditions,
+} from '../model/stress-scope.ts';
 import { zeroText } from '../result/accounts.ts';
 import type { SoakBoundResult, SoakResult } from '../result/soak-result.ts';
 import { Ledger } from '../run/ledger.ts';
@@ -32,12 +37,6 @@ type Totals = Pick<
   | 'notChecked'
 >;
 
-/** The fields of `stress` that only one condition checks. */
-const claims = [
-  ['convergence', 'catch-up under load'],
-  ['keepsRate', 'late timers'],
-] as const;
-
 export class Summary {
   readonly #model: SoakedModel;
   readonly #ledger: Ledger;
@@ -63,9 +62,9 @@ export class Summary {
     this.#model = model;
     this.#unsent = new Set(model.soak.stress?.servesWithout);
     this.#ledger = new Ledger(model, 'sample');
-    for (const [claim, condition] of claims) {
+    for (const [claim, condition] of stressClaims) {
       const why = model.soak.stress?.[claim] && whyLeftOut(model, condition);
-      if (why)
+      if (why && extendedRuns.some((run) => run === condition))
         this.#shortfalls.push(
           `stress.${claim} needs the condition "${condition}", which is left out: ${why}`,
         );
@@ -122,6 +121,8 @@ export class Summary {
   #account({ session, history, faults }: Run): void {
     const ledger = this.#ledger;
     for (const [name, count] of faults) ledger.add('faults', name, count);
+    for (const [claim, condition] of stressClaims)
+      ledger.add('soak.stress', claim, faults.has(condition));
     for (const name of session.checked) ledger.add('soak.checks', name);
     for (const { name, limit } of session.figures)
       ledger.add('soak.bounds', name, limit !== undefined);

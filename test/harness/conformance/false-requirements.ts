@@ -3,6 +3,12 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Model } from '../../../harness/conformance/model/model.ts';
+import {
+  type Stress,
+  type StressRun,
+  type stressClaims,
+  stressRuns,
+} from '../../../harness/conformance/model/stress-scope.ts';
 import type { AccountKind } from '../../../harness/conformance/result/accounts.ts';
 import {
   call,
@@ -90,6 +96,17 @@ const countsCopies = tally(clients, {
 
 const isServer = (_: unknown, node: string) => node === server;
 
+/** A soak with one stress condition. No client calls during it, unless the claim needs load. */
+function stalledIn(condition: StressRun, claim: Stress): Changes {
+  const others = stressRuns.filter((run) => run !== condition);
+  const waived = Object.fromEntries(others.map((run) => [run, 'not needed']));
+  const load: SoakScope['load'] = ({ phase }) =>
+    phase === 'lasting fault' && !claim.convergence ? undefined : 'add';
+  return { soak: { load, stress: { ...claim, extended: true, waived } } };
+}
+
+export type StressClaim = (typeof stressClaims)[number][0];
+
 export type Requirement = Exclude<
   AccountKind,
   'refine' | 'formulas' | 'timerBounds' | 'faults' | 'settings' | 'survives' | 'clock'
@@ -97,7 +114,10 @@ export type Requirement = Exclude<
 
 /** Each is false after one call. The text is part of the report of its failure. */
 export const falseRequirements: Record<
-  Requirement | 'cluster invariants',
+  | Exclude<Requirement, 'soak.stress'>
+  | `soak.stress: ${StressClaim}`
+  | 'cluster invariants'
+  | 'soak.bounds: isError',
   readonly [string, Changes]
 > = {
   configs: ['Few', { configs: [{ file: 'TallyFewRefine.cfg', expect: ok(1, 1, 1) }] }],
@@ -159,4 +179,27 @@ export const falseRequirements: Record<
     { soak: { checks: [{ name: 'planted', at: 'end', holds: () => 'no' }] } },
   ],
   'soak.bounds': ['messagesPerOperation', { soak: { bounds: { messagesPerOperation: 1 } } }],
+  'soak.bounds: isError': [
+    'errorRate',
+    {
+      soak: {
+        isSuccess: (outcome) => outcome.type === 'ok' && outcome.output % 2 === 0,
+        isError: () => true,
+        bounds: { errorRate: 0 },
+      },
+    },
+  ],
+  'soak.stress: adaptsToDelay': [
+    'during a delay',
+    stalledIn('long delay', { adaptsToDelay: true }),
+  ],
+  'soak.stress: servesWithout': [
+    'during the loss',
+    stalledIn('lost message type', { servesWithout: ['Add'] }),
+  ],
+  'soak.stress: convergence': [
+    'planted',
+    stalledIn('catch-up under load', { convergence: () => () => 'planted' }),
+  ],
+  'soak.stress: keepsRate': ['keepsRate', stalledIn('late timers', { keepsRate: true })],
 };

@@ -10,6 +10,7 @@ import {
 import { Fuzzer, type Search } from '../../../harness/conformance/fuzz/fuzzer.ts';
 import { summaryOf } from '../../../harness/conformance/mapping/finding.ts';
 import type { Model } from '../../../harness/conformance/model/model.ts';
+import type { Stress } from '../../../harness/conformance/model/stress-scope.ts';
 import { startClock } from '../../../harness/conformance/model/timed/clock-scope.ts';
 import {
   type Accounted,
@@ -34,6 +35,7 @@ import {
   add,
   falseRequirements,
   type Requirement,
+  type StressClaim,
   tallyWith,
   writeProject,
 } from './false-requirements.ts';
@@ -53,7 +55,7 @@ const specOf = (model: Model) => loadFor(project, model.replay.config);
 const brief = { buildsReport: false, shrinkTriesMax: 0 };
 const unexplained = () => ({ investigation: new Investigation({ seconds: 0 }) });
 
-const notInReplay = ['configs', 'soak.checks', 'soak.bounds'] as const;
+const notInReplay = ['configs', 'soak.checks', 'soak.bounds', 'soak.stress'] as const;
 const notInRuns = [...notInReplay, 'scenarios'] as const;
 const ofSpecification = ['specification', 'fairness'] as const;
 const notInWalks = [...notInRuns, ...ofSpecification, 'timed', 'settled', 'compaction'] as const;
@@ -159,7 +161,7 @@ const ways: Record<string, Way> = {
     },
   ],
   'the quick check': [
-    ['configs'],
+    ['configs', 'soak.stress'],
     async (model) => {
       const specs = {
         replay: await specOf(model),
@@ -185,7 +187,8 @@ describe.each(Object.entries(ways))('%s', (_, [leavesOut, run]) => {
     expect(await run(tallyWith({}))).toEqual({ remark: expect.any(String) });
   });
 
-  test.each(Object.entries(falseRequirements))('%s', async (kind, [text, changes]) => {
+  test.each(Object.entries(falseRequirements))('%s', async (row, [text, changes]) => {
+    const [kind] = row.split(': ');
     const result = await run(tallyWith(changes));
     if ('remark' in result && leavesOut.includes(kind as Requirement))
       expect(result.remark.split(/: |, |\.$/)).toContain(kind);
@@ -209,10 +212,14 @@ type OtherField =
   | ('evidence' | 'mutants' | 'mutationScore' | 'equivalents' | 'config' | 'constants')
   | ('protocol' | 'options' | 'workload' | 'isRare' | 'histories' | 'eventsMax' | 'variation')
   | ('settleEventsMax' | 'crashesMax' | 'crashable' | 'downMax' | 'isRecovering' | 'mayCrash')
-  | ('diskFaultsMax' | 'survivors' | 'ticksMax');
+  | ('diskFaultsMax' | 'survivors' | 'ticksMax')
+  | ('build' | 'extended' | 'waived' | 'exactInputs' | 'uncheckedOptions' | 'keptOptions');
 
 // A new field does not compile until it has an account, and so a row, or is listed above.
 ({}) satisfies Record<
-  Exclude<keyof Model | keyof Model['replay'], AccountKind | OtherField>,
+  Exclude<
+    keyof Model | keyof Model['replay'] | keyof Stress,
+    AccountKind | StressClaim | OtherField
+  >,
   never
 >;

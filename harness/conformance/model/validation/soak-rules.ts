@@ -91,6 +91,7 @@ export const soak: Rule = section<SoakScope>({
   arrivalTicks: orComputed(duration),
   giveUpTicks: orComputed(number),
   isSuccess: callback,
+  isError: callback,
   isProgress: callback,
   operator: callback,
   operatorTicks: {

@@ -246,6 +246,16 @@ test('an open-loop arrival that finds no free client is an error', () => {
   expect(violated(undefined, open(0.5))).toEqual(['errorRate']);
 });
 
+test('an expected refusal is no error, but its client still starves', () => {
+  const expecting = (reason: string): Partial<SoakScope> => ({
+    isError: (outcome) => outcome.type !== 'ok' && outcome.reason !== reason,
+    bounds: { starvationTicks: 30, errorRate: 0 },
+    runs: 1,
+  });
+  expect(violated('ignores bob', expecting('timeout'))).toEqual(['starvationTicks']);
+  expect(violated('ignores bob', expecting('locked'))).toContain('errorRate');
+});
+
 test('steps can count as successes', () => {
   const changes: Partial<SoakScope> = {
     isProgress: ({ event }) => event.type === 'timer',

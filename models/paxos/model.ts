@@ -33,6 +33,7 @@ export const model = defineModel({
     'Rystsov, CASPaxos: Replicated State Machines without logs, 2018',
     'Howard, Malkhi and Spiegelman, Flexible Paxos: Quorum intersection revisited, 2016',
   ],
+  revisions: [{ change: 'a ballot with priority skips more rounds' }],
   recorded,
   mapping,
   mappings: [

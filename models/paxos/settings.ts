@@ -96,7 +96,6 @@ function constantsOf(
   const quorumsOf = (size: number) => new Set(subsets(acceptors, size).map((q) => new Set(q)));
   return {
     Acceptor: new Set(acceptors),
-    'CasPaxos!MaxBallot': 240_000,
     PrepareQuorum: quorumsOf(prepareQuorum),
     AcceptQuorum: quorumsOf(acceptQuorum),
     Quorum: quorumsOf(majority(acceptors.length)),

@@ -34,9 +34,7 @@ const collectTicks = 100;
 
 function load(view: SoakClientView<Setting, CalledAt>): Operation {
   const { client, setting, random, sequence, last } = view;
-  // A near client wins every contention for one key, so at unequal distances no key is shared.
-  if (readers.includes(client) || view.stress === 'unequal distances')
-    return { type: 'get', key: `absent ${sequence}` };
+  if (readers.includes(client)) return { type: 'get', key: `absent ${sequence}` };
   view.memory.set(client, view.now);
   const key = random.pick(keysOf(setting));
   const seen = last?.outcome?.type === 'ok' ? last.outcome.output : null;

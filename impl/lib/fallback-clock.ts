@@ -27,7 +27,7 @@ export function withFallbackClock<State, P extends ReturnType<Protocol['program'
 ): P {
   const timeOf = (state: State, now?: Time, timer?: string): Time =>
     isReadable(now) ? now : { monotonic: ticks(state, timer), wall: 0 };
-  const { start, receive, call, timeout } = program;
+  const { start, receive, call, input, timeout } = program;
   return {
     ...program,
     start(self, records, files, now) {
@@ -37,6 +37,7 @@ export function withFallbackClock<State, P extends ReturnType<Protocol['program'
     },
     receive: (state, message, now) => receive(state, message, timeOf(state, now)),
     ...(call && { call: (state, operation, now) => call(state, operation, timeOf(state, now)) }),
+    ...(input && { input: (state, given, now) => input(state, given, timeOf(state, now)) }),
     timeout(state, timer, now) {
       const time = timeOf(state, now, timer);
       if (timer !== periodic?.set.timer) return timeout?.(state, timer, time);

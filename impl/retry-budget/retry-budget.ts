@@ -36,7 +36,7 @@ export function retryBudget(setting: Setting): Protocol<RetryBudgetProgram> {
     retryBudgetShapes(servers),
   );
   return withOptions(
-    checked,
+    { ...checked, readsClock: true, storesTimes: false },
     { ...setting, numbersAtOnce: blockOf(setting.numbersAtOnce) },
     {
       fixed: ['servers', 'numbersAtOnce'],

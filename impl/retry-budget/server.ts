@@ -1,11 +1,13 @@
 /**
  * A server with a bounded FIFO queue, which executes one call at a time. It drops calls that it cannot finish by their deadline.
- * Otherwise an overload would outlast its cause (specs/retry-budget/MetastableQueue.tla).
+ * Otherwise an overload would outlast its cause (specs/retry-budget/MetastableQueue.tla). A busy process fires its timers late, so the
+ * server also reads its clock before it starts a call, and before it commits one.
  */
 
 import { cancelTimer, persist, setTimer } from '../lib/effects.ts';
+import { withFallbackClock } from '../lib/fallback-clock.ts';
 import { timerParts } from '../lib/timer-name.ts';
-import type { NodeId, Program, Step } from '../protocol.ts';
+import type { NodeId, Program, Step, Time } from '../protocol.ts';
 import {
   type CallEffect,
   type Done,
@@ -21,6 +23,8 @@ interface Job {
   /** The request's number and sender: `3 front`. */
   readonly key: string;
   readonly body: string;
+  /** On the monotonic clock. */
+  readonly deadline: number;
 }
 
 export interface Server {
@@ -41,13 +45,17 @@ export function accept(
   state: Server,
   message: MessageOf<'Request'>,
   { queueMax, workTicks }: Setting,
+  now = 0,
 ): ServerStep {
   const { queue } = state;
   const key = keyOf(message);
   const slackTicks = message.left - workTicks;
   if (queue.length >= queueMax || slackTicks < 0)
     return { state, effects: [refuse(state, key, workTicks)] };
-  const next = { ...state, queue: [...queue, { key, body: message.body }] };
+  const next = {
+    ...state,
+    queue: [...queue, { key, body: message.body, deadline: now + message.left }],
+  };
   const late = setTimer(`late ${key}`, slackTicks);
   return { state: next, effects: queue.length > 0 ? [late] : work(next, workTicks) };
 }
@@ -58,20 +66,31 @@ function work({ queue: [job] }: Server, ticks: number): readonly CallEffect[] {
   return [cancelTimer(`late ${job.key}`), setTimer('work', ticks)];
 }
 
+/** Refuses the calls whose `late` timer is overdue, and starts the first of the others. */
+function startNext(before: Server, workTicks: number, now: number): Step<Server, CallEffect> {
+  const isLate = ({ deadline }: Job): boolean => now + workTicks > deadline;
+  const state = { ...before, queue: before.queue.filter((job) => !isLate(job)) };
+  const refusals = before.queue
+    .filter(isLate)
+    .flatMap(({ key }) => [cancelTimer(`late ${key}`), refuse(state, key, workTicks)]);
+  return { state, effects: [...refusals, ...work(state, workTicks)] };
+}
+
 /** @spec Retries!Finish */
-export function finish(before: Server, { workTicks }: Setting): ServerStep {
+export function finish(before: Server, setting: Setting, now = 0): ServerStep {
   const [job, ...queue] = before.queue;
   if (job === undefined) return undefined;
-  const { key, body } = job;
+  const { key, body, deadline } = job;
+  if (now > deadline) return dropAndRefuse(before, key, setting, now);
   const receipt = before.receipts + 1;
-  const state = { ...before, queue, receipts: receipt };
+  const { state, effects } = startNext(
+    { ...before, queue, receipts: receipt },
+    setting.workTicks,
+    now,
+  );
   return {
     state,
-    effects: [
-      persist({ body }),
-      respond(state.self, key, { type: 'done', receipt }),
-      ...work(state, workTicks),
-    ],
+    effects: [persist({ body }), respond(state.self, key, { type: 'done', receipt }), ...effects],
   };
 }
 
@@ -81,17 +100,18 @@ export function drop(
   before: Server,
   key: string,
   { workTicks }: Setting,
+  now = 0,
 ): Step<Server, CallEffect> {
   const at = before.queue.findIndex((job) => job.key === key);
   const state = { ...before, queue: before.queue.filter((job) => job.key !== key) };
-  const effects: readonly CallEffect[] =
-    at === 0 ? work(state, workTicks) : [cancelTimer(`late ${key}`)];
-  return { state, effects };
+  return at === 0
+    ? startNext(state, workTicks, now)
+    : { state, effects: [cancelTimer(`late ${key}`)] };
 }
 
 /** The caller is still waiting, and learns that the call was not executed. */
-function dropAndRefuse(before: Server, key: string, setting: Setting): ServerStep {
-  const step = drop(before, key, setting);
+function dropAndRefuse(before: Server, key: string, setting: Setting, now: number): ServerStep {
+  const step = drop(before, key, setting, now);
   return { ...step, effects: [...step.effects, refuse(step.state, key, setting.workTicks)] };
 }
 
@@ -107,21 +127,25 @@ function receiptsIn(records: readonly (Done | Receipts)[]): number {
 export type ServerProgram = Program<Server, Message, Done | Receipts, never, Fail, CallEffect>;
 
 export function serverProgram(setting: Setting): ServerProgram {
-  return {
+  const program: ServerProgram = {
     start: (self, records) => ({
       state: { self, queue: [], receipts: receiptsIn(records) },
       effects: [],
     }),
     compacted: (_self, records) => [{ receipts: receiptsIn(records) }],
-    receive(state, message) {
+    receive(state, message, { monotonic }: Time) {
       return message.type === 'Request'
-        ? accept(state, message, setting)
-        : drop(state, keyOf(message), setting);
+        ? accept(state, message, setting, monotonic)
+        : drop(state, keyOf(message), setting, monotonic);
     },
-    timeout(state, timer) {
+    timeout(state, timer, { monotonic }: Time) {
       const [what, key] = timerParts(timer);
-      return what === 'work' ? finish(state, setting) : dropAndRefuse(state, key, setting);
+      return what === 'work'
+        ? finish(state, setting, monotonic)
+        : dropAndRefuse(state, key, setting, monotonic);
     },
-    input: (state) => state.queue[0] && dropAndRefuse(state, state.queue[0].key, setting),
+    input: (state, _fail, { monotonic }: Time) =>
+      state.queue[0] && dropAndRefuse(state, state.queue[0].key, setting, monotonic),
   };
+  return withFallbackClock(program, { ticks: () => 0 });
 }

@@ -120,7 +120,7 @@ function serverActions(context: MappingContext, message?: Message): readonly Act
   const { node: s, before, after, effects } = context;
   const [first] = attemptsAt(before, s);
   if (first !== undefined && effects.some(({ kind }) => kind === 'persist'))
-    return [['Finish', ...first]];
+    return [['Finish', ...first], ...(after.nodes.get(s)?.up ? dropped(context) : [])];
   if (message === undefined || !isAttempt(message)) return dropped(context);
   const isAccepted = attemptsAt(after, s).length > attemptsAt(before, s).length;
   return [[isAccepted ? 'Accept' : 'Drop', ...attemptOf(message)]];

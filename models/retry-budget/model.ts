@@ -33,7 +33,11 @@ export const model = defineModel({
     'Beyer, Jones, Petoff and Murphy (editors), Site Reliability Engineering, chapters 21 and 22, 2016',
     'Dean and Barroso, The Tail at Scale, CACM 2013',
   ],
-  revisions: [timeoutTimerRenamed, { change: 'the hedge of a failed attempt is sent at once' }],
+  revisions: [
+    timeoutTimerRenamed,
+    { change: 'the hedge of a failed attempt is sent at once' },
+    { change: 'a late timer does not extend a deadline' },
+  ],
   recorded,
   mapping,
   mappings: [{ mapping: hedgingMapping, config: 'MCHedgingReplay.cfg' }],

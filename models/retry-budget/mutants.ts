@@ -12,7 +12,10 @@ export const mutants: readonly Mutant[] = [
     name: 'a server ignores the deadlines of queued calls',
     source: 'AWS, DynamoDB outage of 20 September 2015',
     harm: 'After a spike, the server works only on calls that have timed out, and never recovers.',
-    code: [patch(server, 'accept', 'queue.length > 0 ? [late] :', 'queue.length > 0 ? [] :')],
+    code: [
+      patch(server, 'accept', 'queue.length > 0 ? [late] :', 'queue.length > 0 ? [] :'),
+      patch(server, 'accept', 'now + message.left', 'Number.MAX_SAFE_INTEGER'),
+    ],
     spec: brokenSpec('MCMetastableQueueBrokenNoDeadline.cfg', 'RecoversProp'),
   },
   {

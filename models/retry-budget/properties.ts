@@ -5,6 +5,7 @@ import {
   type StepProperty,
   sameData,
   stepProperty,
+  timeOf,
   timerBounds,
 } from 'lockstep/model';
 import type { FrontState, OpenCall } from '../../impl/retry-budget/front.ts';
@@ -32,6 +33,10 @@ const ticksOf = ({ effects }: Pick<Step, 'effects'>, timer: string): number | un
 
 const canPay = ({ step, policy, old }: CallStep): boolean =>
   (step.before.budgets.get(old?.dest ?? '') ?? 0) >= policy.retryCost;
+
+/** The time that a callee could still get. Late timers may have used it up. */
+const spareTicks = ({ step, policy, old }: CallStep): number =>
+  (old?.deadline ?? 0) - timeOf(step.world, step.node).monotonic - policy.wayTicks;
 
 /** The failure of an awaited attempt in this step, or of the last attempt during a backoff. */
 function failureIn({ step, old }: CallStep): Failure | undefined {
@@ -80,9 +85,12 @@ function retriesWhatItCan(context: CallStep): boolean | string {
   if (old === undefined) return true;
   if (failure === undefined) {
     const isDue = step.event.type === 'timer' && canPay(context);
-    return !isDue || sent(step, 'Request').length > 0 || 'a retry or hedge is left out';
+    if (!isDue || sent(step, 'Request').length > 0) return true;
+    return spareTicks(context) <= (now ? old.left : 0) || 'a retry or hedge is left out';
   }
-  const isHedged = old.awaited.length > 1 || (old.plannedHedge && canPay(context));
+  const isHedged =
+    old.awaited.length > 1 ||
+    (old.plannedHedge && canPay(context) && spareTicks(context) > old.left);
   if (isHedged && received(step, 'Response'))
     return now?.awaited.length === 1 || 'the hedge or its attempt is abandoned';
   const least = failure.type === 'refused' ? failure.after : 0;
@@ -90,7 +98,11 @@ function retriesWhatItCan(context: CallStep): boolean | string {
     least + Math.min(policy.pauseTicksMax, policy.pauseTicks * 2 ** (old.attempts.length - 1));
   const isAllowed = (old.again || failure.type === 'refused') && canPay(context);
   if (now === undefined)
-    return !isAllowed || old.left - most <= policy.wayTicks || 'a retry is possible';
+    return (
+      !isAllowed ||
+      Math.min(old.left - policy.wayTicks, spareTicks(context)) <= most ||
+      'a retry is possible'
+    );
   const ticks = ticksOf(step, `wait ${key}`);
   if (ticks === undefined) return old.awaited.length === 0 || 'there is no backoff';
   return (ticks >= least && ticks <= most) || `the backoff is ${ticks}, not ${least} to ${most}`;
@@ -121,13 +133,10 @@ function queuesWhatItCan(
   const [from, to] = [step.before.queue, step.after.queue];
   const [request, cancel] = [received(step, 'Request'), received(step, 'Cancel')];
   const responses = sent(step, 'Response');
-  if (cancel)
-    return sameData(
-      to,
-      from.filter(({ key }) => key !== keyOf(cancel)),
-    );
+  const kept = from.filter(({ key }) => !cancel || key !== keyOf(cancel));
+  if (cancel && responses.length === 0) return sameData(to, kept);
   if (to.length > queueMax) return 'the queue is too long';
-  if (from.length + (request ? 1 : 0) !== to.length + responses.length)
+  if (kept.length + (request ? 1 : 0) !== to.length + responses.length)
     return 'a call gets no response';
   if (
     responses.some(

@@ -1,5 +1,6 @@
 /** The small scopes in which code and specifications are compared exhaustively. */
 import type { LinkAssumption, RefineScopeDefinition } from 'lockstep/model';
+import { withStoppedClocks } from '../lib/clocks.ts';
 import { chain, chainEvents } from './deadline-chain.ts';
 import { deadlinesMapping } from './deadlines-mapping.ts';
 import { hedgingMapping } from './hedging-mapping.ts';
@@ -21,9 +22,11 @@ const losesRequests = (_source: string, _dest: string, type: string): LinkAssump
   lossy: type === 'Request',
 });
 
+const untimed = (setup: Setup) => withStoppedClocks(clusterOf(setup));
+
 const shared = {
   options: { network: 'copies', link: losesRequests },
-  protocol: clusterOf(small),
+  protocol: untimed(small),
   faults: ['loss'],
   crashesMax: 0,
   worldsMax: 20_000,
@@ -46,14 +49,14 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
   {
     ...shared,
     config: 'MCRetriesRefineOnce.cfg',
-    protocol: clusterOf({ ...small, calls: ['o1'] }),
+    protocol: untimed({ ...small, calls: ['o1'] }),
   },
   { ...shared, config: 'MCRetriesRefineLarge.cfg', faults: ['loss', 'reordering'] },
   {
     ...shared,
     config: 'MCHedgingRefine.cfg',
     mapping: hedgingMapping,
-    protocol: clusterOf({ ...replayed, ...small, servers: replayed.servers, hasNoRetries: true }),
+    protocol: untimed({ ...replayed, ...small, servers: replayed.servers, hasNoRetries: true }),
     workload: everyCall([64]),
     waived: { Fail: { edges: 2, why: 'the code hedges a failed attempt first, if it can pay' } },
     faults: [],

@@ -44,10 +44,7 @@ const distinctReceipts: Condition = {
   },
 };
 
-const unlessOverloaded =
-  (bound: number) =>
-  ({ clients }: Setting) =>
-    clients > fewClients ? { waived: 'under overload any call may be refused' } : bound;
+const unfair = { waived: 'under overload the same client may be refused every time' };
 
 interface Setting {
   readonly clients: number;
@@ -75,6 +72,8 @@ export const soak = defineSoak<Setting>({
   },
   thinkTicks: ({ last }) =>
     last?.outcome?.type === 'fail' ? [pauseTicks / 2, pauseTicks] : [0, 2],
+  // Under overload a call may be refused, but must not time out.
+  isError: ({ type }, _, { setting }) => type === 'info' || setting.clients <= fewClients,
   operator: ({ phase, random }) =>
     phase === 'transient faults' ? [fail(random.pick(servers))] : [],
   survives: ['node down', 'inbound partition', { kind: 'slow node', delayTicks: 40 }],
@@ -85,7 +84,6 @@ export const soak = defineSoak<Setting>({
   condition: distinctReceipts,
   stress: {
     extended: true,
-    waived: { 'late timers': 'a service that is late may work past its deadline' },
     build: (options, drawn) => clusterOf({ ...setupFor(drawn), ...options }),
   },
   bounds: {
@@ -93,10 +91,10 @@ export const soak = defineSoak<Setting>({
     recoveryTicks: deadlineTicks + pauseTicks + callTicks,
     // Clients alternate between the servers, so every second call succeeds.
     failoverTicks: deadlineTicks + pauseTicks + 2 * callTicks,
-    starvationTicks: unlessOverloaded(callTicks),
-    errorRate: unlessOverloaded(0),
+    starvationTicks: ({ clients }) => (clients > fewClients ? unfair : callTicks),
+    errorRate: 0,
     // Every second call, and the calls at the ends of the phase.
-    errorRateWithFault: unlessOverloaded(0.5 + 0.15),
+    errorRateWithFault: 0.5 + 0.15,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, slackBytes: 500 },

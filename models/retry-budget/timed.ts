@@ -18,8 +18,10 @@ function meetsDeadlines(setting: Setting): TimedProperty {
     'a service responds by its deadline, and gives its callee an earlier one',
     () => {
       const deadlines = new Map<string, number>();
+      const pausedUntil = new Map<NodeId, number>();
       return (step) => {
         const { at, node, event } = step;
+        if (event.type === 'pause') pausedUntil.set(node, at + event.ticks);
         const request = received(step, 'Request');
         if (request) deadlines.set(`${node} ${keyOf(request)}`, at + Math.max(0, request.left));
         const [message] = sent(step, 'Request', 'Response');
@@ -31,9 +33,11 @@ function meetsDeadlines(setting: Setting): TimedProperty {
         const margin = policyAt(setting, node)?.wayTicks ?? 0;
         const end = message.type === 'Request' ? at + message.left + margin : at;
         const deadline = deadlines.get(`${node} ${key}`) ?? 0;
-        return (
-          end <= deadline + epsilon || `${node} works on ${key} until ${end}, after ${deadline}`
-        );
+        // A paused node may respond late, but must not execute or forward a call late. Its clock shows whole ticks.
+        const isWork = message.type === 'Request' || step.effects[0]?.kind === 'persist';
+        if (!isWork && at <= (pausedUntil.get(node) ?? -1) + 1) return undefined;
+        const slack = pausedUntil.has(node) ? 1 : epsilon;
+        return end <= deadline + slack || `${node} works on ${key} until ${end}, after ${deadline}`;
       };
     },
   );

@@ -87,4 +87,6 @@ export interface Metrics {
   readonly type: 'metrics';
   readonly name: string;
   readonly usage: readonly number[];
+  /** When it was measured, in any unit of the source's clock. Without it, a repeated or late sample counts as a new one. */
+  readonly timestamp?: number;
 }

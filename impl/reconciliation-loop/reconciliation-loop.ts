@@ -17,7 +17,7 @@ import { type LoopOptions, type LoopSettings, loopSettings } from './options.ts'
 import { metrics, operations } from './shapes.ts';
 
 /**
- * Clients take `apply`, `delete`, `kill` and `get` (message.ts). The autoscaler takes the input `{ type: 'metrics', name, usage }`.
+ * Clients take `apply`, `delete`, `kill` and `get` (message.ts). The autoscaler takes the input `{ type: 'metrics', name, usage, timestamp }`.
  * Throws RangeError if an option is out of range.
  */
 export function reconciliationLoop(options: LoopOptions): Protocol {

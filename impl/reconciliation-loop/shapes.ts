@@ -3,6 +3,7 @@ import {
   integer,
   list,
   oneOf,
+  optional,
   type Shape,
   text,
   type VariantShapes,
@@ -24,5 +25,9 @@ export const operations: Shape<Operation> = variants<Operation>({
 } satisfies VariantShapes<Operation>);
 
 export const metrics: Shape<Metrics> = variants<Metrics>({
-  metrics: { name, usage: list(integer(0, 2 ** 32), 1, replicasLimit) },
+  metrics: {
+    name,
+    usage: list(integer(0, 2 ** 32), 1, replicasLimit),
+    timestamp: optional(integer(0, Number.MAX_SAFE_INTEGER)),
+  },
 } satisfies VariantShapes<Metrics>);

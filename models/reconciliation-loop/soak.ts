@@ -35,7 +35,7 @@ function operator(view: View): readonly Event[] {
   const lastPeak = window.lastIndexOf(setting.maxReplicas);
   const mayDrop = lastPeak >= 0 && window.length - lastPeak < setting.windowSamples;
   const load = isLoaded && !mayDrop ? setting.maxReplicas * setting.targetUsage : 0;
-  return ready > 0 ? [sample(name, load, ready)] : [];
+  return ready > 0 ? [sample(name, load, ready, view.now)] : [];
 }
 
 const callTicks = thinkTicks + roundTripTicks + 1;
@@ -71,11 +71,7 @@ export const soak = defineSoak<Cluster, Memory>({
   recoversFrom: ['all down', 'network outage'],
   runs: 7,
   ticks: 250,
-  stress: {
-    extended: true,
-    build: reconciliationLoop,
-    exactInputs: { metrics: 'the window is counted in samples, so a copy is a new sample' },
-  },
+  stress: { extended: true, build: reconciliationLoop },
   bounds: {
     recoveryTicks: ({ retryTicks }) => retryTicks + roundTripTicks + callTicks,
     failoverTicks: callTicks,

@@ -51,9 +51,9 @@ export const kill = (name: string, ordinal: number): Operation => ({ type: 'kill
 export const get = (name: string): Operation => ({ type: 'get', name });
 
 /** A sample in which the ready pods share the load as evenly as possible. */
-export function sample(name: string, load: number, pods: number): Event {
+export function sample(name: string, load: number, pods: number, timestamp?: number): Event {
   const usage = Array.from({ length: pods }, (_, index) => Math.floor((load + index) / pods));
-  return input(autoscaler, { type: 'metrics', name, usage });
+  return input(autoscaler, { type: 'metrics', name, usage, ...(timestamp && { timestamp }) });
 }
 
 const images = ['a', 'ab', ''];

@@ -9,7 +9,7 @@ import { expectRefusedOptions } from '../refused-options.ts';
 const protocol = leaseCache({
   cache: 'cache',
   database: 'database',
-  clients: ['alice', 'bob'],
+  clients: ['alice', 'bob', 'carol', 'dave'],
   capacity: 3,
 });
 
@@ -47,9 +47,19 @@ test('invalid options are refused', () => {
   );
 });
 
-test('an expired lease passes to a waiting reader, however soon its holder retries', () => {
-  const reads = protocol.clients.map((client) => call(client, { type: 'get', key: 'x' }));
-  const cutOff = [work('alice', 'bob', 'cache'), timer('cache', 'lease x')];
-  const moves = [...reads, ...cutOff, work('bob', 'cache', 'database')];
-  expect(playedOrThrow(createWorld(protocol), moves).world.history[1]?.outcome?.type).toBe('ok');
+test('an expired lease passes to a waiting reader, and skips one that has stopped retrying', () => {
+  const reads = protocol.clients.flatMap((client) => [
+    call(client, { type: 'get', key: 'x' }),
+    work(client, 'cache'),
+  ]);
+  const expiry = timer('cache', 'lease x');
+  const isServed = (client: string, ...later: typeof reads) =>
+    playedOrThrow(createWorld(protocol), [
+      ...reads,
+      expiry,
+      ...later,
+      work(client, 'cache', 'database'),
+    ]).world.history.some(({ outcome }) => outcome?.type === 'ok');
+  expect(isServed('bob')).toBe(true);
+  expect(isServed('dave', timer('dave', 'retry'), work('dave', 'cache'), expiry)).toBe(true);
 });

@@ -93,9 +93,8 @@ export const soak = defineSoak<Setting>({
     // No call in a calm phase runs out of attempts, not even during the rolling restart.
     starvationTicks: attemptsMax * retryTicks,
     errorRate: 0,
-    errorRateWithFault: {
-      waived: 'under packet loss a call may lose all its attempts; failoverTicks bounds the effect',
-    },
+    // Under packet loss a call may lose all its attempts, but that is rare.
+    errorRateWithFault: 0.05,
     openCallsAtRest: 0,
     stateGrowth: {
       factor: 1.5,

@@ -47,6 +47,7 @@ export const soak = defineSoak({
   },
   isSuccess: (outcome, { type }) =>
     type === 'read' && outcome.type === 'ok' && (outcome.output as Output).data !== '',
+  isError: ({ type }) => type !== 'ok',
   operator({ isLoaded, now, random, stress }) {
     // No path can be validated if the client moves more often than once in a round trip.
     if (!isLoaded || stress === 'long delay' || now % 50 !== 0) return [];
@@ -72,8 +73,8 @@ export const soak = defineSoak({
     // The timeout may back off to its maximum, for the credit and for the data.
     failoverTicks: (setting) => 2 * setting.probeTicksMax + deliveryTicks(setting),
     starvationTicks: (setting) => migrationTicks(setting) + deliveryTicks(setting),
-    errorRate: { waived: 'calls other than reads are no errors, but do not count as service' },
-    errorRateWithFault: { waived: 'as errorRate' },
+    errorRate: 0,
+    errorRateWithFault: 0,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

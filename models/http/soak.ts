@@ -26,12 +26,12 @@ const callTicks = 2 * (2 + workTicks);
 /** Three calls in a row do not fail unless the server is full, since the operator causes only one GOAWAY in this time. */
 const servedTicks = 3 * (callTicks + 2);
 
-const withSlotForEach =
-  (bound: number) =>
-  ({ workMax }: { readonly workMax: number }) =>
-    workMax >= clients.length
-      ? bound
-      : { waived: 'a server with fewer slots than clients rejects whichever request comes last' };
+/** The share of the clients that have no slot. */
+const rejected = ({ workMax }: { workMax: number }) => Math.max(0, 1 - workMax / clients.length);
+
+const unfair = {
+  waived: 'a server with fewer slots than clients rejects whichever request comes last',
+};
 
 export const soak = defineSoak({
   draw: (fc) =>
@@ -67,10 +67,11 @@ export const soak = defineSoak({
     // Both attempts of the open call time out, and the client may pause before its next one.
     recoveryTicks: 2 * timeoutTicks + idleTicks + servedTicks,
     failoverTicks: idleTicks + 3 * servedTicks,
-    starvationTicks: withSlotForEach(idleTicks + servedTicks),
+    starvationTicks: ({ workMax }) => (workMax < clients.length ? unfair : idleTicks + servedTicks),
     // One call in a hundred may meet the keep-alive timeout, and one may get 501. The rest is a margin for short phases.
-    errorRate: withSlotForEach(0.08),
-    errorRateWithFault: { waived: 'a slow link leaves too few calls in half a phase for a rate' },
+    errorRate: (setting) => 0.08 + rejected(setting),
+    // Calls take longer, so more of them meet a GOAWAY.
+    errorRateWithFault: (setting) => 0.2 + rejected(setting),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // A resource has as many texts as were posted since its last PUT or DELETE.

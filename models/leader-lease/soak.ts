@@ -19,12 +19,19 @@ const callTicks = 4;
 const giveUpTicks = 2 * ticks.beat;
 const locksOf = ({ locks }: Setting): readonly string[] => nodeNames('lock', locks);
 
-function load({ client, state, setting, random, sequence }: SoakClientView<Setting>): Operation {
+function load({
+  client,
+  state,
+  setting,
+  random,
+  sequence,
+  last,
+}: SoakClientView<Setting>): Operation {
   const [held] = state<Client>(client)?.sessions ?? [];
   if (held === undefined) {
     const lock = random.pick(locksOf(setting));
     if (random.chance(0.2)) return { type: 'read', lock };
-    return { type: 'acquire', lock, waits: random.chance(0.2) };
+    return { type: 'acquire', lock, waits: random.chance(0.2) && last?.outcome?.type !== 'info' };
   }
   const [lock, { token }] = held;
   if (random.chance(0.25)) return { type: 'release', lock, token };
@@ -62,6 +69,8 @@ export const soak = defineSoak({
   load,
   thinkTicks: [0, thinkTicks],
   giveUpTicks,
+  // Waiting clients do not queue, so any wait for a lock may time out.
+  isError: (_, { waits }) => waits !== true,
   operatorTicks: 1,
   finalReads: ({ setting }) => locksOf(setting).map((lock) => ({ type: 'read', lock })),
   survives: [
@@ -76,7 +85,10 @@ export const soak = defineSoak({
     // Every client may be waiting for the lease of the failed one.
     failoverTicks: (setting) =>
       (setting.beats + 1) * ticks.beat + serviceTicks + raftTicks(setting),
-    starvationTicks: { waived: 'waiting clients do not queue, so the lock is not fair' },
+    starvationTicks: ({ replicated }) => serviceTicks + (replicated ? commitTicks : 0),
+    // A leader refuses a call if the answers to two renewals in a row are very late.
+    errorRate: 0.05,
+    errorRateWithFault: 0.05,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

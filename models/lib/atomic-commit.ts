@@ -13,6 +13,7 @@ import type { Instances, Numbered } from './many-instances.ts';
 export interface Progress {
   /** The transaction that the client has last asked to commit. */
   current: number;
+  calledAt?: number;
 }
 
 type Operation = Numbered & { readonly type: 'commit' | 'query' | 'read' };
@@ -23,6 +24,7 @@ export function commitLoad({
   client,
   memory,
   last,
+  now,
   random,
 }: SoakClientView<unknown, Progress>): Operation {
   if (client !== 'client')
@@ -30,12 +32,20 @@ export function commitLoad({
   if (last !== undefined && last.outcome?.type !== 'ok')
     return { type: 'query', instance: memory.current };
   memory.current += 1;
+  memory.calledAt = now;
   return { type: 'commit', instance: memory.current };
 }
 
 /** Only a commit counts as service, so a protocol that always aborts fails. */
 export function isCommit(outcome: Outcome): boolean {
   return outcome.type === 'ok' && outcome.output === 'committed';
+}
+
+/** A read may find its value locked, and every fifth transaction may be refused. */
+export function isError(outcome: Outcome, { type, instance }: Operation): boolean {
+  return outcome.type === 'ok'
+    ? type !== 'read' && instance % 5 !== 0
+    : outcome.reason !== 'locked';
 }
 
 /** The participant refuses some transactions, at most every fifth, before it is asked for its vote. */
@@ -80,11 +90,16 @@ export const keepsEveryInstance = {
   waived: 'the protocol is one transaction, and the wrapper of the soak keeps every instance',
 };
 
-export const readsAreNoService = {
-  waived: 'reads and refused transactions count as errors, since only a commit counts as service',
+export const readsMayStarve = {
+  waived: 'a read may find its value locked every time; a check bounds the wait for a commit',
 };
 
-export const oneClientCommits = { waived: 'only one client commits' };
+export const decidesWithin = (ticks: number): SoakCheck<unknown, Progress> => ({
+  name: 'without faults, no transaction waits for a timeout',
+  at: 'always',
+  holds: ({ phase, stress, now, memory: { calledAt = now } }) =>
+    phase !== 'calm' || stress !== undefined || now - calledAt <= ticks,
+});
 
 /** The results of all calls of a scenario: `committed, fail, open`. */
 export function answers({ world }: FinishedRun): string {

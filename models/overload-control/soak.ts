@@ -35,8 +35,6 @@ function setupFor({ clients, isLearning, isFirstSlower, ...limits }: Drawn): Set
   };
 }
 
-const refusals = { waived: 'refusals are the purpose; a check bounds the goodput instead' };
-
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record<Drawn>({
@@ -61,6 +59,8 @@ export const soak = defineSoak({
     return { body: `${sequence}`, urgent: random.chance(0.2) };
   },
   thinkTicks: ({ last }) => (last?.outcome?.type === 'fail' ? [beatTicks, 2 * beatTicks] : [0, 2]),
+  // Refusals are the purpose. A check bounds the goodput.
+  isError: ({ type }) => type === 'info',
   // No node may stay down, since every request passes the load shedder and both stages.
   survives: [{ kind: 'slow node', delayTicks }],
   recoversFrom: [
@@ -110,8 +110,8 @@ export const soak = defineSoak({
     },
     // A slow period; then the queue may be empty until a client has got its refusal and has waited; and a slow reply.
     failoverTicks: periodTicks + 3 * delayTicks + 2 * beatTicks,
-    errorRate: refusals,
-    errorRateWithFault: refusals,
+    errorRate: 0,
+    errorRateWithFault: 0,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, slackBytes: 500 },

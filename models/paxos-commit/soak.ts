@@ -4,10 +4,11 @@ import { paxosCommit } from '../../impl/paxos-commit/paxos-commit.ts';
 import {
   allAgree,
   commitLoad,
+  decidesWithin,
   isCommit,
+  isError,
   keepsEveryInstance,
-  oneClientCommits,
-  readsAreNoService,
+  readsMayStarve,
   refusals,
 } from '../lib/atomic-commit.ts';
 import { manyInstances, perInstance } from '../lib/many-instances.ts';
@@ -56,6 +57,7 @@ export const soak = defineSoak({
   load: commitLoad,
   thinkTicks: ({ client }) => (client === 'client' ? [0, 2] : [5, 15]),
   isSuccess: isCommit,
+  isError,
   operator: (view) => refusals(view, 'rm1'),
   survives: [
     { kind: 'minority down', among: named('acc') },
@@ -71,14 +73,14 @@ export const soak = defineSoak({
   bounds: {
     recoveryTicks: takeoverTicks,
     failoverTicks: takeoverTicks,
-    starvationTicks: oneClientCommits,
-    errorRate: readsAreNoService,
-    errorRateWithFault: readsAreNoService,
+    starvationTicks: readsMayStarve,
+    errorRate: 0,
+    errorRateWithFault: 0,
     messagesPerOperation: messagesMax,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: keepsEveryInstance,
     diskGrowth: keepsEveryInstance,
   },
-  checks: [allAgree],
+  checks: [allAgree, decidesWithin(transactionTicks)],
 });

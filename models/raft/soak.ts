@@ -18,11 +18,6 @@ const retryTicks = 60;
 /** Two election timeouts to notice and elect, one more for a split vote, and a retry at each of two dead servers and a live one. */
 const failoverTicks = 3 * electionTicks + 3 * retryTicks;
 
-const errorRate = ({ sessionsMax }: SoakSetting) =>
-  sessionsMax < 3
-    ? { waived: 'with fewer sessions than clients, any write may find its own expired' }
-    : 0;
-
 const full = (setting: SoakSetting): Setting => ({ ...settingFor(setting), heartbeatTicks });
 
 function running({ protocol, state }: SoakView): readonly Server[] {
@@ -52,6 +47,11 @@ export const soak = defineSoak({
       { type: 'cas', key, from: typeof seen === 'string' ? seen : null, to: value },
     ]);
   },
+  // With fewer sessions than clients, any write may find its own expired.
+  isError: (outcome, _, { setting }) =>
+    setting.sessionsMax >= 3 ||
+    outcome.type !== 'info' ||
+    outcome.reason !== 'the session has ended',
   operator(view) {
     if (view.phase !== 'transient faults' || !view.random.chance(0.05)) return [];
     const leaders = running(view).filter(({ role }) => role === 'Leader');
@@ -67,8 +67,8 @@ export const soak = defineSoak({
     failoverTicks,
     // With fewer sessions than clients, a request may be refused once or twice.
     starvationTicks: 150,
-    errorRate,
-    errorRateWithFault: errorRate,
+    errorRate: 0,
+    errorRateWithFault: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -97,6 +97,8 @@ export const soak = defineSoak({
   thinkTicks: ({ setting }) => (setting.isWithin ? [20, 24] : [0, 2]),
   isSuccess: (outcome, { key }) =>
     outcome.type === 'ok' && outcome.output === 'passed' && key === hot,
+  // Above the limit a request may be denied, and a small table may have no room for its key.
+  isError: ({ type }, _, { setting }) => setting.isWithin || (type !== 'ok' && setting.keysMax > 3),
   survives: ['node down', 'network outage'],
   recoversFrom: ['packet loss', 'hung node'],
   // A local limiter sends no messages. With six runs for each fault, a network fault nearly always meets shared ones.
@@ -117,8 +119,8 @@ export const soak = defineSoak({
     // One period until the report, and one until it has timed out.
     failoverTicks: (drawn) => duringOutage(drawn, 3 * reportTicks + askTicks(drawn)),
     starvationTicks: (drawn) => (drawn.isWithin ? askTicks(drawn) : overLimit),
-    errorRate: ({ isWithin }) => (isWithin ? 0 : overLimit),
-    errorRateWithFault: (drawn) => (drawn.isWithin ? duringOutage(drawn, 0) : overLimit),
+    errorRate: 0,
+    errorRateWithFault: (drawn) => (drawn.isWithin ? duringOutage(drawn, 0) : 0),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // The number of recent keys varies.

@@ -80,6 +80,7 @@ export const soak = defineSoak({
     // A read that a replica has no room for, or that waits for a lost bound, is retried elsewhere.
     starvationTicks: 2 * retryTicks + thinkTicks + callTicks,
     errorRate: 0,
+    errorRateWithFault: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

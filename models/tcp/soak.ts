@@ -5,7 +5,6 @@ import type { Host } from '../../impl/tcp/host.ts';
 import type { ControllerName } from '../../impl/tcp/options.ts';
 import { tcp } from '../../impl/tcp/tcp.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
-import { noErrorsInCalm } from '../lib/no-errors.ts';
 import { stepProperties } from './properties.ts';
 import { setting as small } from './scopes.ts';
 import { firstIsns } from './settings.ts';
@@ -70,9 +69,7 @@ function operator(view: SoakView): readonly Event[] {
 const recoveryTicks = ({ segments }: Drawn): number =>
   2 * timeout.most + segments * roundTrip + 2 * sessionTicks;
 
-const onlyWrites = { waived: 'only writes count as successes; a check bounds the errors in calm' };
-
-export const soak = defineSoak<Drawn, { errors: number }>({
+export const soak = defineSoak<Drawn>({
   draw: (fc) =>
     fc.record({
       segments: fc.constantFrom(12, 16),
@@ -99,6 +96,7 @@ export const soak = defineSoak<Drawn, { errors: number }>({
   operator,
   operatorTicks: 4,
   isSuccess: ({ type }, operation: Operation) => type === 'ok' && operation.type === 'write',
+  isError: ({ type }) => type !== 'ok',
   // A session has about 100 segments, and a loss costs at most the longest RTO.
   survives: [
     { kind: 'packet loss', lossRate: 0.02, failoverTicks: sessionTicks + 8 * timeout.most },
@@ -111,8 +109,6 @@ export const soak = defineSoak<Drawn, { errors: number }>({
   runs: 5,
   successesMin: 10,
   stepProperties,
-  memory: () => ({ errors: 0 }),
-  checks: [noErrorsInCalm],
   condition: true,
   stress: { extended: true, build: tcp, adaptsToDelay: true },
   bounds: {
@@ -120,8 +116,8 @@ export const soak = defineSoak<Drawn, { errors: number }>({
     failoverTicks: sessionTicks + 8 * timeout.most,
     starvationTicks: 2 * sessionTicks,
     openCallsAtRest: { waived: 'read, write and listen block when the user of the peer stops' },
-    errorRate: onlyWrites,
-    errorRateWithFault: onlyWrites,
+    errorRate: 0,
+    errorRateWithFault: 0,
     stateGrowth: 1.5,
     diskGrowth: { factor: 1.5, slackBytes: 50 },
   },

@@ -2,7 +2,6 @@
 import { defineSoak, type SoakClientView } from 'lockstep/model';
 import type { Host } from '../../impl/tls/host.ts';
 import { type Operation, type Received, tls } from '../../impl/tls/tls.ts';
-import { noErrorsInCalm } from '../lib/no-errors.ts';
 import { credentials, setting as small } from './scopes.ts';
 import { symbolic } from './symbolic.ts';
 
@@ -49,7 +48,6 @@ export const soak = defineSoak({
       recordsPerKey: fc.constantFrom(1, 3),
       capacity: fc.constantFrom(4, 6),
     }),
-  memory: () => ({ errors: 0 }),
   cluster: (drawn) =>
     tls({ ...small, ...drawn, clients, servers, idleTicks }, symbolic, credentials),
   servers,
@@ -59,12 +57,15 @@ export const soak = defineSoak({
   load,
   thinkTicks,
   isSuccess: (outcome) => outcome.type === 'ok' && (outcome.output as Received).hasEnded === true,
+  // Clients keep trying a dead server.
+  isError: ({ type }, { server }, { faulty }) => type !== 'ok' && !faulty.includes(server),
   survives: [{ kind: 'node down', among: ['shop2'] }],
   recoversFrom: ['node down', 'network outage', 'hung node'],
+  // A recovery lasts a quarter of a phase. Dead connections may fill a server, and a handshake that it then ignores times out.
+  ticks: 4 * (2 * idleTicks + 5),
   runs: 5,
   condition: true,
   checks: [
-    noErrorsInCalm,
     {
       name: 'no connection is left',
       at: 'rest',
@@ -85,10 +86,8 @@ export const soak = defineSoak({
     failoverTicks: 3 * idleTicks + 3 * sessionTicks,
     // A server gets one of any three consecutive sessions of a client.
     starvationTicks: 3 * sessionTicks,
-    errorRate: { waived: 'only the last read is a success; a check bounds the errors' },
-    errorRateWithFault: {
-      waived: 'clients keep trying the dead server; failoverTicks bounds the delay',
-    },
+    errorRate: 0,
+    errorRateWithFault: 0,
     bytesPerOperation: symbolicSize,
     bytesPerOperationWithFault: symbolicSize,
     messagesPerTickAtRest: 0,

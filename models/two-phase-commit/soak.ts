@@ -5,11 +5,12 @@ import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts'
 import {
   allAgree,
   commitLoad,
+  decidesWithin,
   isCommit,
+  isError,
   keepsEveryInstance,
-  oneClientCommits,
   phasesAt,
-  readsAreNoService,
+  readsMayStarve,
   refusals,
 } from '../lib/atomic-commit.ts';
 import { manyInstances, perInstance } from '../lib/many-instances.ts';
@@ -41,6 +42,7 @@ export const soak = defineSoak({
   load: commitLoad,
   thinkTicks: ({ client }) => (client === 'client' ? [0, 2] : [5, 15]),
   isSuccess: isCommit,
+  isError,
   operator(view) {
     const { memory, now } = view;
     const withdrawals = [...phasesAt(view, 'tm')].flatMap(([instance, phase]): readonly Event[] => {
@@ -63,9 +65,10 @@ export const soak = defineSoak({
     recoveryTicks: resendTicks + deadlineTicks + 5 + 3 * transactionTicks,
     // Two transactions that reach their deadline.
     failoverTicks: 2 * (resendTicks + deadlineTicks + 5) + 2 * transactionTicks,
-    starvationTicks: oneClientCommits,
-    errorRate: readsAreNoService,
-    errorRateWithFault: readsAreNoService,
+    starvationTicks: readsMayStarve,
+    errorRate: 0,
+    // Under packet loss a transaction may reach its deadline, but that takes four losses in a row.
+    errorRateWithFault: 0.1,
     messagesPerOperation: (setting) => messagesPerCommit(setting) + 1,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
@@ -74,6 +77,7 @@ export const soak = defineSoak({
   },
   checks: [
     allAgree,
+    decidesWithin(transactionTicks),
     {
       name: 'without faults, every transaction that no participant refuses commits',
       at: 'always',

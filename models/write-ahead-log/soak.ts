@@ -26,8 +26,6 @@ const truncationTicks = ({ pages }: Setting): number =>
 const segmentFramesOf = ({ pages, segments, spareFrames }: Setting): number =>
   Math.ceil((2 * pages + spareFrames) / segments);
 
-const conflicts = { waived: 'an operation that finds a page locked fails at once' };
-
 export const soak = defineSoak<Setting>({
   draw: (fc) =>
     fc.record({
@@ -54,6 +52,7 @@ export const soak = defineSoak<Setting>({
   // Under load only commits count: reads still succeed when the log is full.
   isSuccess: ({ type }, operation) =>
     type === 'ok' && (operation.type === 'write' || operation.pages.length > pagesMax),
+  isError: (outcome) => outcome.type !== 'ok' && outcome.reason !== 'locked',
   finalReads: ({ setting }) => [{ type: 'read', pages: pagesOf(setting) }],
   faults: { diskFaultsMax: 2 },
   survives: [
@@ -68,9 +67,11 @@ export const soak = defineSoak<Setting>({
     recoveryTicks: (setting) => retryTicks + 2 * truncationTicks(setting),
     // The failed client's transaction times out, and may have kept the log from being truncated until then.
     failoverTicks: (setting) => defaultIdleTicks + truncationTicks(setting),
-    starvationTicks: conflicts,
-    errorRate: conflicts,
-    errorRateWithFault: conflicts,
+    starvationTicks: {
+      waived: 'locks have no queue, so a client may find its page locked every time',
+    },
+    errorRate: 0,
+    errorRateWithFault: 0,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, slackBytes: 1000 },

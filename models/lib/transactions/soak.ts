@@ -30,8 +30,9 @@ const growth = ({ kind }: Setting) =>
 
 export const bounds = {
   starvationTicks: { waived: 'a transaction may lose any number of conflicts in a row' },
-  errorRate: { waived: 'conflicts abort transactions' },
-  errorRateWithFault: { waived: 'conflicts abort transactions' },
+  // A transaction aborts only for one that goes on, which aborts at most one of every other client.
+  errorRate: 1 - 1 / clients.length,
+  errorRateWithFault: 1 - 1 / clients.length,
   messagesPerTickAtRest: 0,
   openCallsAtRest: 0,
   stateGrowth: growth,

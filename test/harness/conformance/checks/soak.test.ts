@@ -252,7 +252,7 @@ test('an expected refusal is no error, but its client still starves', () => {
     bounds: { starvationTicks: 30, errorRate: 0 },
     runs: 1,
   });
-  expect(violated('ignores bob', expecting('timeout'))).toEqual(['starvationTicks']);
+  expect(violated('ignores bob', expecting('timeout'))).toEqual(['starvationTicks', 'finalReads']);
   expect(violated('ignores bob', expecting('locked'))).toContain('errorRate');
 });
 

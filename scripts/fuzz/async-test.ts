@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
-import type { checkConcurrent, Env, Options, Result } from '../../concurrent/concurrent.ts';
+import type { checkConcurrent, Env, Options } from '../../concurrent/concurrent.ts';
 import type { Test } from '../../concurrent/options.ts';
 import { type Campaign, campaignKey } from '../../concurrent/search/campaign.ts';
 import { CommandError } from '../command/command-error.ts';
@@ -11,26 +11,8 @@ import { modelFile } from '../models/located-model.ts';
 import { loadOwnModule, requireFrom } from '../models/own-module.ts';
 import { root } from '../repository.ts';
 import { processorMillis, shrinkingRemarks } from '../verify/failure-output.ts';
-import type { StoredRuns } from './stored-runs.ts';
 import { TestCorpus } from './test-corpus.ts';
-
-export interface TestJob {
-  readonly seed: number;
-  readonly seconds?: number | undefined;
-  /** The limit on steps. */
-  readonly events?: number | undefined;
-  readonly shrinkSeconds: number;
-  readonly jobs: number;
-  /** This process's share of the corpus. */
-  readonly stored: StoredRuns | undefined;
-}
-
-export interface TestOutcome {
-  readonly result: Result;
-  /** What replaces that share, and how many of its runs were repeated. */
-  readonly stored?: StoredRuns;
-  readonly repeated?: number;
-}
+import type { TestJob, TestOutcome } from './test-job.ts';
 
 /** Undefined if the word means a model. Throws CommandError if the export is not an object of options. */
 export async function locateTest(word: string): Promise<Test | undefined> {
@@ -107,9 +89,10 @@ export async function searchTest(
       ...(seconds !== undefined && { millisMax: seconds * 1000 }),
       ...(shrinkSeconds === 0 && { shrink: false }),
     });
-    const story = `${result.story}\n\n${shrinkingRemarks.unfinished}`;
+    const report = `${result.story}\n\n${shrinkingRemarks.unfinished}`;
     return {
-      result: budget.isSpent && result.verdict === 'violation' ? { ...result, story } : result,
+      result:
+        budget.isSpent && result.verdict === 'violation' ? { ...result, story: report } : result,
       ...(corpus && { stored: corpus.stored(), repeated: corpus.repeated }),
     };
   } catch (error) {

@@ -8,8 +8,8 @@ import { bracket, count, plural, print, printJson } from '../command/output.ts';
 import { type FailureFlags, shrinkSecondsOf } from '../verify/failure-output.ts';
 import { untilInterrupted } from '../verify/interruption.ts';
 import { partPool } from '../verify/part-pool.ts';
-import type { TestJob, TestOutcome } from './async-test.ts';
 import { openStoredRuns, recipesOf, sharesOf } from './stored-runs.ts';
+import type { TestJob, TestOutcome } from './test-job.ts';
 
 interface TestFlags extends FailureFlags, Pick<TestJob, 'seed' | 'seconds' | 'events' | 'jobs'> {
   readonly corpus?: string;

@@ -111,6 +111,12 @@ test('the file of a test may await, unlike its imports, and must export the opti
   );
 }, 240_000);
 
+test('an await that never ends is a mistake in the test', () => {
+  writeFileSync(join(own.path, 'stuck.ts'), 'export const test = await new Promise(() => {});');
+  const args = [join(root, 'bin', 'lockstep.js'), 'fuzz', 'stuck.ts'];
+  expect(spawnSync(process.execPath, args, { cwd: own.path }).status).toBe(64);
+}, 240_000);
+
 test('a server that the processes would share is refused', async () => {
   expect(await fuzz("create: (env) => env.wrap('db', {}, { real: true })")).toMatchObject({
     status: 64,

@@ -53,6 +53,8 @@ export default defineConfig(({ mode }) => {
       maxConcurrency: 2,
       testTimeout: 300_000,
       hookTimeout: 300_000,
+      // The default of one second would be a timing assertion.
+      expect: { poll: { timeout: 60_000 } },
       update: UPDATE === '1',
       reporters: [...reporters, ...(RESULTS === undefined ? [] : ['json'])],
       ...(RESULTS === undefined ? {} : { outputFile: { json: RESULTS } }),

@@ -73,18 +73,19 @@ describe('hidden nondeterminism', () => {
 });
 
 describe('a mapping whose cached values are wrong', () => {
-  const twice = (abstraction) =>
+  const twice = (abstraction: typeof tallyMapping.abstraction) =>
     replay(tallyModel({ mapping: { ...tallyMapping, abstraction } }), tallySpec('replay'), {
       histories: 20,
       twice: true,
     }).failure;
 
   it('is reported if it refills the collections that it has returned', () => {
-    let kept;
+    let kept: Record<string, unknown> | undefined;
     const failure = twice((world) => {
       const state = tallyMapping.abstraction(world);
       kept ??= state;
-      for (const [client, open] of state.open) kept.open.set(client, open);
+      for (const [client, open] of state.open as Map<string, unknown>)
+        (kept.open as Map<string, unknown>).set(client, open);
       return kept;
     });
     expect(failure?.kind).toBe('inconsistent check');

@@ -73,6 +73,18 @@ function duringOutage({ kind, alone, keysMax, isWithin }: Drawn, bound: number) 
   return { waived: 'without the store no key is forgotten, so a full limiter refuses new ones' };
 }
 
+/**
+ * The time to refill so many empty shares, if the burst does not cover them. The store grants a period's tokens in each period,
+ * but at most a burst. Meanwhile each limiter spends a token at once, and one in every other period.
+ */
+function refillTicks({ kind, isWithin, share, burst }: Drawn, limiters: number): number {
+  const missing = kind === 'shared' && isWithin ? Math.max(0, limiters * (share + 1) - burst) : 0;
+  return reportTicks * Math.ceil(missing / (Math.min(burst, rate.tokens) - limiters / 2));
+}
+
+/** After a fault, the store may refill the two other limiters first. */
+const waitTicks = (drawn: Drawn): number => refillTicks(drawn, 2) + askTicks(drawn);
+
 const overLimit = { waived: 'the load exceeds the limit, and the store is not fair to limiters' };
 
 export const soak = defineSoak({
@@ -89,7 +101,10 @@ export const soak = defineSoak({
       keysMax: fc.constantFrom(3, 1000),
     }),
   cluster: (drawn) => clusterOf(settingOf(drawn)),
-  load({ calls, random, sequence, setting }): Take {
+  memory: () => ({ refilledAt: 0 }),
+  load({ calls, random, sequence, setting, phase, memory, now }): Take {
+    if (phase === 'transient faults' || phase === 'lasting fault')
+      memory.refilledAt = now + askTicks(setting) + 2 * reportTicks + refillTicks(setting, 3);
     if (setting.isWithin || calls % 2 === 0) return { type: 'take', key: hot, tokens: 1 };
     const key = random.chance(0.2) ? `${hot}${sequence}` : hot;
     return { type: 'take', key, tokens: 1 + random.below(2) };
@@ -98,15 +113,19 @@ export const soak = defineSoak({
   isSuccess: (outcome, { key }) =>
     outcome.type === 'ok' && outcome.output === 'passed' && key === hot,
   // Above the limit a request may be denied, and a small table may have no room for its key.
-  isError: ({ type }, _, { setting }) => setting.isWithin || (type !== 'ok' && setting.keysMax > 3),
+  isError: ({ type }, _, { setting: { isWithin, keysMax }, phase, memory, now }) =>
+    isWithin ? phase !== 'calm' || now > memory.refilledAt : type !== 'ok' && keysMax > 3,
   survives: ['node down', 'network outage'],
   recoversFrom: ['packet loss', 'hung node'],
   // A local limiter sends no messages. With six runs for each fault, a network fault nearly always meets shared ones.
   runs: 25,
   timed: (drawn) => [withinLimit(drawn)],
-  finalReads: ({ setting: { kind, share, burst } }): readonly Take[] => [
-    { type: 'take', key: hot, tokens: { shared: share, bucket: burst, window: rate.tokens }[kind] },
-  ],
+  finalReads({ setting: { kind, share, burst }, stress }): readonly Take[] {
+    // This stress run ends with a restart that halves the burst.
+    const bucket = stress === 'far behind' ? burst / 2 : burst;
+    const tokens = { shared: share, bucket, window: rate.tokens }[kind];
+    return [{ type: 'take', key: hot, tokens }];
+  },
   condition: allowanceReturns,
   stress: {
     extended: true,
@@ -115,10 +134,10 @@ export const soak = defineSoak({
   },
   bounds: {
     // The old report is repeated and may get nothing. The next one gets the tokens that have come since.
-    recoveryTicks: (drawn) => 3 * reportTicks + 2 + askTicks(drawn),
+    recoveryTicks: (drawn) => 3 * reportTicks + 2 + waitTicks(drawn),
     // One period until the report, and one until it has timed out.
     failoverTicks: (drawn) => duringOutage(drawn, 3 * reportTicks + askTicks(drawn)),
-    starvationTicks: (drawn) => (drawn.isWithin ? askTicks(drawn) : overLimit),
+    starvationTicks: (drawn) => (drawn.isWithin ? waitTicks(drawn) : overLimit),
     errorRate: 0,
     errorRateWithFault: (drawn) => (drawn.isWithin ? duringOutage(drawn, 0) : 0),
     messagesPerTickAtRest: 0,

@@ -60,12 +60,13 @@ function age(node: CollectingAcceptor): NodeStep {
 }
 
 /** No removal ends while an acceptor is down, and each is retransmitted meanwhile. So a collector begins only a few. */
-const removalsMax = 2;
+const collectionsMax = 2;
 
 /** Reads one abandoned register at a time. */
 function collect(node: CollectingAcceptor): NodeStep | undefined {
   const { collector } = node;
-  if (collector.attempt !== undefined || collector.removals.length >= removalsMax) return undefined;
+  const limit = Math.min(collectionsMax, collector.setting.removalsMax);
+  if (collector.attempt !== undefined || collector.removals.length >= limit) return undefined;
   for (const [key, periods] of node.ages) {
     if (periods < abandonedAge || collector.removals.some((one) => one.key === key)) continue;
     return asCollector(touch(node, key).state, call(collector, { type: 'get', key }));

@@ -17,6 +17,9 @@ export interface Setting {
   readonly attemptsMax: number;
   /** The interval at which unfinished removals are retransmitted. */
   readonly removalTicks: number;
+  /** How many unfinished removals a client tracks, and how many of the oldest it retransmits at a time. */
+  readonly removalsMax: number;
+  readonly removalBatchMax: number;
   /** How long an empty register is unused before an acceptor collects it. */
   readonly collectTicks: number;
 }

@@ -2,6 +2,7 @@
 
 import { withOptions } from '../lib/option-classes.ts';
 import { checkQuorums, majority } from '../lib/quorum.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -25,6 +26,10 @@ export interface PaxosOptions {
   readonly attemptsMax?: number;
   /** The interval at which a client retransmits the removal of an empty register; default 20. `Infinity` disables it. */
   readonly removalTicks?: number;
+  /** How many removals a client tracks while an acceptor is down; default 256. The acceptors collect the registers of older ones. */
+  readonly removalsMax?: number;
+  /** How many removals are retransmitted at a time, which bounds the traffic to an acceptor that is down; default 16. */
+  readonly removalBatchMax?: number;
   /** How long an empty register is unused before an acceptor collects it; default 200. `Infinity` disables that. */
   readonly collectTicks?: number;
 }
@@ -32,7 +37,7 @@ export interface PaxosOptions {
 /** Throws RangeError for invalid options. */
 export function paxos(options: PaxosOptions): Protocol<CollectingProgram | ClientProgram> {
   const { acceptors, clients, remembered = 32, attemptsMax = 12, removalTicks = 20 } = options;
-  const { collectTicks = 200 } = options;
+  const { collectTicks = 200, removalsMax = 256, removalBatchMax = 16 } = options;
   const quorum = majority(acceptors.length);
   const { prepareQuorum = quorum, acceptQuorum = quorum } = options;
   const nodes = [...acceptors, ...clients];
@@ -43,6 +48,7 @@ export function paxos(options: PaxosOptions): Protocol<CollectingProgram | Clien
     throw new RangeError('attemptsMax must be a whole number, and at least 1');
   if (!(removalTicks >= 1)) throw new RangeError('removalTicks must be at least 1');
   if (!(collectTicks >= 1)) throw new RangeError('collectTicks must be at least 1');
+  checkPositive({ removalsMax, removalBatchMax });
   checkQuorums({ prepareQuorum, acceptQuorum }, acceptors.length);
   const setting: Setting = {
     acceptors,
@@ -51,6 +57,8 @@ export function paxos(options: PaxosOptions): Protocol<CollectingProgram | Clien
     remembered,
     attemptsMax,
     removalTicks,
+    removalsMax,
+    removalBatchMax,
     collectTicks,
   };
   const ofAcceptor = collectingProgram(setting);
@@ -67,7 +75,14 @@ export function paxos(options: PaxosOptions): Protocol<CollectingProgram | Clien
     { ...options, ...setting },
     {
       fixed: ['acceptors', 'prepareQuorum', 'acceptQuorum', 'remembered'],
-      changeable: ['clients', 'attemptsMax', 'removalTicks', 'collectTicks'],
+      changeable: [
+        'clients',
+        'attemptsMax',
+        'removalTicks',
+        'removalsMax',
+        'removalBatchMax',
+        'collectTicks',
+      ],
     },
   );
 }

@@ -26,18 +26,13 @@ interface Remover {
   readonly removals: readonly Removal[];
 }
 
-/** Bounds a client's memory while an acceptor is down. The acceptors collect the register of a dropped removal (collector.ts). */
-const removalsMax = 256;
-/** Bounds the traffic to an acceptor that is down: only the oldest removals are retransmitted. */
-const batchMax = 16;
-
 /** Replaces the removal of this key. The timer runs exactly while the client tracks any removal. */
 function track<State extends Remover>(
   state: State,
   key: string,
   removal: Removal | undefined,
 ): Step<State, PaxosEffect> {
-  const { removalTicks } = state.setting;
+  const { removalTicks, removalsMax } = state.setting;
   const others = state.removals.filter((other) => other.key !== key);
   const removals = removal === undefined ? others : [...others, removal].slice(-removalsMax);
   const next = { ...state, removals };
@@ -72,7 +67,9 @@ function requests(source: NodeId, removal: Removal): readonly PaxosEffect[] {
 /** Handles the timer `removal`. */
 export function retryRemovals<State extends Remover>(state: State): Step<State, PaxosEffect> {
   const { self, removals, setting } = state;
-  const repeated = removals.slice(0, batchMax).flatMap((removal) => requests(self, removal));
+  const repeated = removals
+    .slice(0, setting.removalBatchMax)
+    .flatMap((removal) => requests(self, removal));
   return { state, effects: [...repeated, ...optionalTimer('removal', setting.removalTicks)] };
 }
 

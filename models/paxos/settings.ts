@@ -38,6 +38,8 @@ const casPaxos = (fc: FastCheck) =>
     keys: similarNames(fc, 2, { stem: key }),
     removalTicks: fc.constantFrom(20, 7),
     collectTicks: fc.constantFrom(null, null, 6),
+    removalsMax: fc.constantFrom(256, 1),
+    removalBatchMax: fc.constantFrom(16, 1),
   });
 
 const singleDecree = (fc: FastCheck) =>

@@ -9,6 +9,7 @@ import type { Event } from '../../simulation/event.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
+import { withChecksOf } from '../model/setup-checks.ts';
 import { chosenEvents } from '../replay/choices.ts';
 import { Coverage } from '../replay/coverage.ts';
 import { plans } from '../replay/plan.ts';
@@ -53,7 +54,9 @@ export function findInSeparateRun(
   isOver: IsOver,
 ): Consequence | undefined {
   const { replay: scope, scenarios = [] } = model;
-  const checks: Checks = { ...checksOf(model), steps: false, invariants: false };
+  // The model may have the checks of another scope, whose options differ.
+  const replayed = withChecksOf(model, scope.protocol, 'optional');
+  const checks: Checks = { ...checksOf(replayed), steps: false, invariants: false };
   const initial = createWorld(scope.protocol, scope.options);
   const alone: Session = { ...session, scope, initial };
   const failed = failingScenario(alone, checks, until(isOver, scenarios));

@@ -236,9 +236,10 @@ function blameStep(
   }
   const several = sameSteps(spec, forbidden, searches.begin('last'));
   if (several !== undefined && step !== undefined) {
+    const isCut = 'crashAfter' in step.event && step.event.crashAfter !== undefined;
     return undecided(
       `the specification allows this step as ${several.join(', then ')}. If the code may do all that at once, ` +
-        `return the list of these actions from the mapping's rule \`${step.event.type}\``,
+        `return the list of these actions from the mapping's rule \`${step.event.type}\`${isCut ? ' or `crash`' : ''}`,
       fault,
     );
   }

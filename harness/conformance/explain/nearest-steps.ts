@@ -4,7 +4,7 @@ import type { Spec, State } from '../../tla/spec.ts';
 import { showAction } from '../mapping/dictionary.ts';
 import { differences, differingVariables } from '../mapping/difference.ts';
 import type { Forbidden } from '../mapping/session.ts';
-import type { IsOver } from '../shrink/investigation.ts';
+import { type IsOver, until } from '../shrink/investigation.ts';
 import { ifDefined } from './search-violation.ts';
 
 export interface Neighbour {
@@ -33,22 +33,28 @@ export function sameStep(
 /** The longest sequence of actions that one step of the code is compared with. */
 const sequenceMax = 3;
 
-/** A shortest sequence of the spec's steps that leads to the same state as the forbidden one, if a bounded search finds one. */
+/**
+ * A sequence of the spec's steps that leads to the same state as the forbidden one, if a bounded search finds one. A state
+ * may have thousands of successors, so the search continues first from those that differ least from the target.
+ */
 export function sameSteps(
   spec: Spec,
   { before, after }: Forbidden,
   isOver: IsOver,
 ): readonly string[] | undefined {
-  const queue = [{ state: before, texts: [] as readonly string[] }];
-  for (const from of queue) {
-    if (from.texts.length === sequenceMax || queue.length > successorsMax || isOver()) break;
-    for (const { action, args, state } of ifDefined(() =>
-      spec.successors(from.state, successorsMax),
-    ) ?? []) {
-      const texts = [...from.texts, showAction({ name: action, args })];
-      if (differingVariables(spec, state, after).length === 0) return texts;
-      queue.push({ state, texts });
+  let level = [{ state: before, texts: [] as readonly string[], distance: 0 }];
+  for (let length = 1; length <= sequenceMax; length++) {
+    const next: typeof level = [];
+    for (const from of until(() => next.length > successorsMax || isOver(), level)) {
+      const successors = ifDefined(() => spec.successors(from.state, successorsMax)) ?? [];
+      for (const { action, args, state } of successors) {
+        const texts = [...from.texts, showAction({ name: action, args })];
+        const distance = differingVariables(spec, state, after).length;
+        if (distance === 0) return texts;
+        next.push({ state, texts, distance });
+      }
     }
+    level = next.sort((one, other) => one.distance - other.distance);
   }
   return undefined;
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { refine, refineEvents } from '../../../../harness/conformance/checks/refine.ts';
 import type { Model } from '../../../../harness/conformance/model/model.ts';
-import { tally } from '../tally.ts';
+import { nodeInvariant, withSetup } from '../../../../harness/model-api.ts';
+import { type Server, tally } from '../tally.ts';
 import { clients, type Parts, tallyMapping, tallyModel } from '../tally-model.ts';
 import { type SpecOptions, tallySpec } from '../tally-spec.ts';
 
@@ -228,6 +229,22 @@ describe('a behaviour that the code does not have', () => {
     const result = run({}, { find: '  /\\ m.id > last[m.source]\n', replace: '' });
     expect(result.failure).toMatchObject({ kind: 'unrealised', name: 'Handle' });
     expect(result.failure?.guilty).toMatchObject({ party: 'specification' });
+  });
+
+  it('is not blamed on code that breaks the checks of this scope only in another', () => {
+    const { refine: scope } = tallyModel(oneClient);
+    const checks = ({ callsMax }: { callsMax: number }) => ({
+      invariants: [
+        nodeInvariant<Server>(
+          'calls are bounded',
+          (state) => 'last' in state,
+          ({ last }) => [...last.values()].every(({ id }) => id <= callsMax),
+        ),
+      ],
+    });
+    const upTo = (callsMax: number) => withSetup(tally(clients), { callsMax });
+    const model = { checks, refine: { ...scope, protocol: upTo(1) } };
+    expect(run({ protocol: upTo(3), model }).failure?.guilty?.reason).toContain('only allowed');
   });
 
   it('is left undecided if no property decides', () => {

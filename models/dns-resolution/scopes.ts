@@ -63,9 +63,10 @@ export const settings = defineSettings({
             .map(([length, kind]) => cycleOf(length, kind)),
         },
       ),
-      depthMax: fc.constantFrom(3, 3, 1, 2),
-      recordsMax: fc.constantFrom(8, 3),
-      failuresMax: fc.constantFrom(8, 1, 2),
+      // Stored settings may lack these fields.
+      depthMax: fc.constantFrom(undefined, undefined, 1, 2),
+      recordsMax: fc.constantFrom(undefined, 3),
+      failuresMax: fc.constantFrom(undefined, 1, 2),
     }),
   scope({ servers: { roots, zone, isNamed }, seconds, soa, labels, cycle = [], ...sizes }) {
     const setting: Setting = {
@@ -73,6 +74,9 @@ export const settings = defineSettings({
       ...seconds,
       ...soa,
       ...sizes,
+      depthMax: sizes.depthMax ?? fixed.depthMax,
+      recordsMax: sizes.recordsMax ?? fixed.recordsMax,
+      failuresMax: sizes.failuresMax ?? fixed.failuresMax,
       zones: withAttackersZone(zonesOf(roots, zone)),
       hostnames: new Map(
         [...hostnames].filter(([server]) => isNamed && zone.some((one) => one === server)),

@@ -38,8 +38,9 @@ const casPaxos = (fc: FastCheck) =>
     keys: similarNames(fc, 2, { stem: key }),
     removalTicks: fc.constantFrom(20, 7),
     collectTicks: fc.constantFrom(null, null, 6),
-    removalsMax: fc.constantFrom(256, 1),
-    removalBatchMax: fc.constantFrom(16, 1),
+    // Stored settings may lack these fields.
+    removalsMax: fc.constantFrom(undefined, 1),
+    removalBatchMax: fc.constantFrom(undefined, 1),
   });
 
 const singleDecree = (fc: FastCheck) =>
@@ -65,7 +66,16 @@ export const settings = defineSettings({
     const [count, prepareQuorum, acceptQuorum] = sizes;
     const acceptors = nodeNames('a', count);
     const spare = count - Math.max(prepareQuorum, acceptQuorum);
-    const options = { acceptors, clients, prepareQuorum, acceptQuorum, ...limits };
+    const { removalsMax = 256, removalBatchMax = 16 } = limits;
+    const options = {
+      acceptors,
+      clients,
+      prepareQuorum,
+      acceptQuorum,
+      ...limits,
+      removalsMax,
+      removalBatchMax,
+    };
     const moreKeys = keys.filter((name) => name !== key).slice(0, 1);
     const load =
       collectTicks === null

@@ -50,9 +50,10 @@ export const settings = defineSettings({
       checksQuorum: fc.constantFrom(true, true, false),
       loss: fc.constantFrom(null, null, 'announced', 'unannounced', 'default'),
       keys: similarNames(fc, 2),
-      resendMax: fc.constantFrom(32, 1),
+      // Stored settings may lack this field.
+      resendMax: fc.constantFrom(undefined, 1),
     }),
-  scope({ cluster, loss, keys, ...options }) {
+  scope({ cluster, loss, keys, resendMax = 32, ...options }) {
     const servers = nodeNames('n', cluster.servers);
     const [replicas, standbys] = [
       servers.slice(0, cluster.replicas),
@@ -69,6 +70,7 @@ export const settings = defineSettings({
         {
           ...cluster,
           ...options,
+          resendMax,
           replicas,
           standbys,
           clients,

@@ -70,12 +70,14 @@ export const settings = defineSettings({
         numbersAtOnce: fc.constantFrom(1, 2),
         idleTicks: fc.constantFrom(45, 70),
         isEmbedded: fc.constantFrom(false, false, false, true),
-        backlogMax: fc.constantFrom(8, 1),
+        // Stored settings may lack this field.
+        backlogMax: fc.constantFrom(undefined, 1),
       })
-      .map(({ ring: [segments, segmentFrames], ...rest }) => ({
+      .map(({ ring: [segments, segmentFrames], backlogMax, ...rest }) => ({
         segments,
         segmentFrames,
         ...rest,
+        ...(backlogMax && { backlogMax }),
       })),
   scope(setting) {
     const protocol = protocolFor({ ...setting, ...similar, ...(setting.isEmbedded && noClients) });

@@ -81,7 +81,7 @@ function settingOf(options: Options): Setting {
   checkCount('smallLeafMax', smallLeafMax, 0);
   const quorum = majority(replicationFactor);
   const { readQuorum = quorum, writeQuorum = quorum } = options;
-  checkQuorums({ readQuorum, writeQuorum }, replicationFactor);
+  checkQuorums({ readQuorum, writeQuorum }, replicationFactor, 'replicationFactor');
   const numbersAtOnce = blockOf(options.numbersAtOnce);
   const sizes = { replicationFactor, readQuorum, writeQuorum, virtualNodes, pageMax, pageBytes };
   return { replicas, spares, clients, ...sizes, smallLeafMax, numbersAtOnce, compares };

@@ -27,13 +27,15 @@ export function quorumIndex(indexes: readonly number[], size = majority(indexes.
 /**
  * Checks the sizes of two kinds of quorum, such as `{ readQuorum, writeQuorum }`. Throws a RangeError that names the option
  * unless each is from 1 to `total` and every quorum of one kind intersects every quorum of the other.
+ * `totalName` is the option that sets `total`, if there is one.
  */
-export function checkQuorums(sizes: NamedValues<number>, total: number): void {
+export function checkQuorums(sizes: NamedValues<number>, total: number, totalName?: string): void {
+  const limit = totalName === undefined ? total : `${total} (${totalName})`;
   for (const [name, size] of Object.entries(sizes))
     if (!Number.isInteger(size) || size < 1 || size > total)
-      throw new RangeError(`${name} must be 1 to ${total}`);
+      throw new RangeError(`${name} must be 1 to ${limit}`);
   if (Object.values(sizes).reduce((sum, size) => sum + size, 0) <= total)
     throw new RangeError(
-      `quorums must overlap: ${Object.keys(sizes).join(' + ')} must be more than ${total}`,
+      `quorums must overlap: ${Object.keys(sizes).join(' + ')} must be more than ${limit}`,
     );
 }

@@ -25,7 +25,7 @@ test('invalid options are refused', () => {
       [{ replicas: ['n1', 'constructor'] }, 'a member of all objects'],
       [{ readQuorum: 1.5 }, 'readQuorum'],
       [{ readQuorum: 4 }, 'readQuorum'],
-      [{ readQuorum: 1, writeQuorum: 2 }, 'quorums must overlap'],
+      [{ readQuorum: 1, writeQuorum: 2 }, 'must be more than 3 (replicationFactor)'],
       [{ replicationFactor: 1 }, 'replicationFactor'],
       [{ replicationFactor: 4 }, 'replicationFactor'],
       [{ virtualNodes: 0 }, 'virtualNodes'],

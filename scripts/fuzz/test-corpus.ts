@@ -33,13 +33,40 @@ function behavioursOf(rows: readonly Row[]): ReadonlySet<string> {
   return behaviours;
 }
 
+class Ranking {
+  runs = 0;
+  /** The first run that had each behaviour, and the number of all that did. */
+  readonly #behaviours = new Map<string, { readonly first: Recipe; runs: number }>();
+
+  add(recipe: Recipe, rows: readonly Row[]): void {
+    this.runs++;
+    for (const behaviour of behavioursOf(rows)) {
+      const known = this.#behaviours.get(behaviour);
+      if (known !== undefined) known.runs++;
+      else if (this.#behaviours.size < behavioursMax)
+        this.#behaviours.set(behaviour, { first: recipe, runs: 1 });
+    }
+  }
+
+  /** The runs that had a new behaviour, each with the share of all runs that are rarer. */
+  quantiles(): readonly { readonly recipe: Recipe; readonly quantile: number }[] {
+    const scores = new Map<Recipe, number>();
+    for (const { first, runs } of this.#behaviours.values())
+      scores.set(first, (scores.get(first) ?? 0) + 1 / runs);
+    return [...scores]
+      .sort(([, a], [, b]) => b - a)
+      .map(([recipe], at) => ({ recipe, quantile: at / this.runs }));
+  }
+}
+
 export class TestCorpus implements Corpus {
   readonly failed: readonly Recipe[];
   readonly rare: readonly Recipe[];
   readonly #searches: number;
   readonly #unrepeated: Set<Recipe>;
-  /** The first run that had each behaviour, and the number of all that did. */
-  readonly #behaviours = new Map<string, { readonly first: Recipe; runs: number }>();
+  /** Unguided runs vary more and find less. In one ranking they would crowd out the others. */
+  readonly #guided = new Ranking();
+  readonly #unguided = new Ranking();
   #failure: Recipe | undefined;
   #hasNewRuns = false;
 
@@ -52,14 +79,10 @@ export class TestCorpus implements Corpus {
 
   add(recipe: Recipe, { recording, finding }: Trial): void {
     // The first run of a search is a new one, and precedes the stored ones.
-    this.#hasNewRuns = !this.#unrepeated.delete(recipe) && this.#behaviours.size > 0;
+    this.#hasNewRuns = !this.#unrepeated.delete(recipe) && this.#unguided.runs > 0;
     if (finding !== undefined) this.#failure = recipe;
-    for (const behaviour of behavioursOf(recording.rows)) {
-      const known = this.#behaviours.get(behaviour);
-      if (known !== undefined) known.runs++;
-      else if (this.#behaviours.size < behavioursMax)
-        this.#behaviours.set(behaviour, { first: recipe, runs: 1 });
-    }
+    const ranking = 'phases' in recipe.schedule ? this.#guided : this.#unguided;
+    ranking.add(recipe, recording.rows);
   }
 
   /** The number of stored runs that were made again. */
@@ -75,10 +98,9 @@ export class TestCorpus implements Corpus {
       0,
       Math.max(failedMax, this.failed.length),
     );
-    const scores = new Map<Recipe, number>();
-    for (const { first, runs } of this.#behaviours.values())
-      scores.set(first, (scores.get(first) ?? 0) + 1 / runs);
-    const ranked = [...scores].sort(([, a], [, b]) => b - a).map(([recipe]) => recipe);
+    const ranked = [...this.#guided.quantiles(), ...this.#unguided.quantiles()]
+      .sort((a, b) => a.quantile - b.quantile)
+      .map(({ recipe }) => recipe);
     const mayDrop = this.#hasNewRuns && this.#failure === undefined;
     const rare = [...new Set(mayDrop ? [...ranked, ...this.rare] : [...this.rare, ...ranked])]
       .filter((recipe) => !failed.includes(recipe))

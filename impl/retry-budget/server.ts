@@ -31,7 +31,14 @@ export interface Server {
   readonly self: NodeId;
   readonly queue: readonly Job[];
   readonly receipts: number;
+  /** When the current call began. */
+  readonly startedAt: number;
+  /** The most by which recent calls took longer than `workTicks`, since the queue was last empty. */
+  readonly overrunTicks: number;
 }
+
+/** The share of an overrun that is still expected one call later. */
+const overrunDecay = 0.9;
 
 type ServerStep = Step<Server, CallEffect> | undefined;
 
@@ -54,6 +61,7 @@ export function accept(
     return { state, effects: [refuse(state, key, workTicks)] };
   const next = {
     ...state,
+    ...(queue.length === 0 && { startedAt: now, overrunTicks: 0 }),
     queue: [...queue, { key, body: message.body, deadline: now + message.left }],
   };
   const late = setTimer(`late ${key}`, slackTicks);
@@ -66,10 +74,13 @@ function work({ queue: [job] }: Server, ticks: number): readonly CallEffect[] {
   return [cancelTimer(`late ${job.key}`), setTimer('work', ticks)];
 }
 
-/** Refuses the calls whose `late` timer is overdue, and starts the first of the others. */
+/**
+ * Refuses the calls that would end too late, and starts the first of the others. Under overload that call has no time to spare,
+ * so without the expected overrun every call would be worked on and then refused.
+ */
 function startNext(before: Server, workTicks: number, now: number): Step<Server, CallEffect> {
-  const isLate = ({ deadline }: Job): boolean => now + workTicks > deadline;
-  const state = { ...before, queue: before.queue.filter((job) => !isLate(job)) };
+  const isLate = ({ deadline }: Job): boolean => now + workTicks + before.overrunTicks > deadline;
+  const state = { ...before, startedAt: now, queue: before.queue.filter((job) => !isLate(job)) };
   const refusals = before.queue
     .filter(isLate)
     .flatMap(({ key }) => [cancelTimer(`late ${key}`), refuse(state, key, workTicks)]);
@@ -81,10 +92,12 @@ export function finish(before: Server, setting: Setting, now = 0): ServerStep {
   const [job, ...queue] = before.queue;
   if (job === undefined) return undefined;
   const { key, body, deadline } = job;
-  if (now > deadline) return dropAndRefuse(before, key, setting, now);
+  const overrun = now - before.startedAt - setting.workTicks;
+  const overrunTicks = Math.max(overrun, overrunDecay * before.overrunTicks);
+  if (now > deadline) return dropAndRefuse({ ...before, overrunTicks }, key, setting, now);
   const receipt = before.receipts + 1;
   const { state, effects } = startNext(
-    { ...before, queue, receipts: receipt },
+    { ...before, queue, receipts: receipt, overrunTicks },
     setting.workTicks,
     now,
   );
@@ -129,7 +142,7 @@ export type ServerProgram = Program<Server, Message, Done | Receipts, never, Fai
 export function serverProgram(setting: Setting): ServerProgram {
   const program: ServerProgram = {
     start: (self, records) => ({
-      state: { self, queue: [], receipts: receiptsIn(records) },
+      state: { self, queue: [], receipts: receiptsIn(records), startedAt: 0, overrunTicks: 0 },
       effects: [],
     }),
     compacted: (_self, records) => [{ receipts: receiptsIn(records) }],

@@ -1,6 +1,6 @@
 /**
  * Draws the calls and the chooser of each random run. The strategy `guided` applies once a run has had several hosts, and no real server.
- * The runs of a corpus follow the first run, which shows that, and loads the modules.
+ * The runs of a corpus follow the first run, which shows whether there is a real server, and loads the modules.
  */
 import { seededRandom } from '../../harness/tla/modules/host.ts';
 import type { Accounts } from '../accounts.ts';
@@ -42,6 +42,7 @@ export class Sampler {
   #numbersDrawn = 0;
   #steps = 0;
   #hasPeers = false;
+  #hasRealTarget = false;
 
   constructor(test: Test, accounts: Accounts, corpus: Corpus | undefined) {
     this.#test = test;
@@ -112,7 +113,9 @@ export class Sampler {
     const recipe = (): Recipe => stored;
     if ('phases' in schedule) {
       const program = { clients, seed, isGuided: true, phases: schedule.phases };
-      return this.#hasPeers ? { program, chooser: new Walk(test, program), recipe } : undefined;
+      return this.#hasRealTarget
+        ? undefined
+        : { program, chooser: new Walk(test, program), recipe };
     }
     const { stream, lengths, owedFaults, hasTicks } = schedule;
     const chooser = randomChooser(seededRandom(...stream), test, ...lengths, owedFaults);
@@ -122,6 +125,7 @@ export class Sampler {
   add({ program, recording: { steps, hasPeers, hasRealTarget } }: Trial): void {
     this.#steps += steps.length;
     this.#hasPeers ||= hasPeers && !hasRealTarget;
+    if (hasRealTarget) this.#hasRealTarget = true;
     if (program.isGuided) return;
     this.#unguided.runs++;
     this.#unguided.steps += steps.length;

@@ -67,8 +67,9 @@ export const soak = defineSoak({
     failoverTicks: 2 * (resendTicks + deadlineTicks + 5) + 2 * transactionTicks,
     starvationTicks: readsMayStarve,
     errorRate: 0,
-    // Under packet loss a transaction may reach its deadline, but that takes four losses in a row.
-    errorRateWithFault: 0.1,
+    errorRateWithFault: {
+      waived: 'packet loss may abort a transaction; failoverTicks allows two in a row',
+    },
     messagesPerOperation: (setting) => messagesPerCommit(setting) + 1,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,

@@ -48,7 +48,7 @@ export function measureErrors(
 ): void {
   if (ended === 0) return;
   session.measure(name, errors / ended, () => ({
-    text: `${errors} of ${ended} calls did not succeed ${when}`,
+    text: `${errors} of ${ended} calls ended in an error ${when}`,
     details: stuck(session, [...session.meter.waiting.keys()]),
   }));
 }

@@ -148,7 +148,7 @@ const conditions: Record<StressRun, (session: Session, random: Random, calm: Pha
 function limitErrors(session: Session, { errors, ended }: Phase, name: string): void {
   if (errors <= ended * (limitOf(session.plan, 'errorRateWithFault') ?? 1)) return;
   session.violate('errorRateWithFault', () => ({
-    text: `${errors} of ${ended} calls did not succeed during ${name}`,
+    text: `${errors} of ${ended} calls ended in an error during ${name}`,
   }));
 }
 

@@ -60,7 +60,7 @@ describe('a violation', () => {
       /no success for \d+ ticks during "node down \(m\d\)"/,
     ],
     ['ignores bob', 'starvationTicks', /bob had no success[\s\S]*Last steps of bob/],
-    ['ignores bob', 'errorRate', /calls did not succeed without faults/],
+    ['ignores bob', 'errorRate', /calls ended in an error without faults/],
     ['waits for all mirrors', 'errorRateWithFault', /late during "node down/],
     ['chatters', 'messagesPerOperation', /Gossip +\d+ messages/],
     ['waits for all mirrors', 'messagesPerOperationWithFault', /Copy +\d+ messages/],

@@ -114,7 +114,9 @@ export const soak = defineSoak({
     outcome.type === 'ok' && outcome.output === 'passed' && key === hot,
   // Above the limit a request may be denied, and a small table may have no room for its key.
   isError: ({ type }, _, { setting: { isWithin, keysMax }, phase, memory, now }) =>
-    isWithin ? phase !== 'calm' || now > memory.refilledAt : type !== 'ok' && keysMax > 3,
+    isWithin
+      ? phase !== 'calm' || now > memory.refilledAt
+      : type === 'info' || (type === 'fail' && keysMax > 3),
   survives: ['node down', 'network outage'],
   recoversFrom: ['packet loss', 'hung node'],
   // A local limiter sends no messages. With six runs for each fault, a network fault nearly always meets shared ones.

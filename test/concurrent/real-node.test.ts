@@ -243,19 +243,21 @@ test.each(['crash', 'power loss'] as const)(
   },
 );
 
-test('a crash alone can lose the answer to a request that took effect', async () => {
+test.each([
+  ['waits', 'end', () => {}],
+  ['closes the socket', 'close', (socket: net.Socket) => socket.destroySoon()],
+  ['writes a log', 'close', () => fs.appendFileSync('log', 'answered')],
+])('a crash can lose the answer of a host that then %s', async (_, event, sequel) => {
   async function create(env: Env) {
     let isDone = false;
     const answer = (socket: net.Socket) => {
       isDone = socket.write('done');
+      sequel(socket);
     };
     await env.host('a', () => net.createServer(answer).listen(80), { faults: ['crash'] });
     const ask = () => {
-      const socket = net
-        .connect(80, 'a')
-        .on('error', () => {})
-        .resume();
-      socket.on('end', () => env.assert(!isDone || socket.bytesRead > 0, 'no answer'));
+      const socket = net.connect(80, 'a').on('error', () => {});
+      socket.resume().on(event, () => env.assert(!isDone || socket.bytesRead > 0, 'no answer'));
     };
     return { ask };
   }

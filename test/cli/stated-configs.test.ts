@@ -35,6 +35,14 @@ test.each([
   expect(status === 0).toBe(result === 'ok');
 });
 
+test.each(['\\* expect ok', '\\* EXCEPT ok', '(* EXPECT ok *)', 'INVARIANT TypeOK \\* EXPECT ok'])(
+  'the comment %s is refused, and not ignored',
+  async (line) => {
+    edit('Tally.cfg', /^/, `${line}\n`);
+    expect((await own.run('check', 'tally')).stderr).toContain('Tally.cfg may have one comment');
+  },
+);
+
 test('the library reads the comments too', async () => {
   const { project, word: _, ...model } = await locateModel(pathOf(''));
   state('ok, thorough only');

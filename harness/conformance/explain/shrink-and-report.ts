@@ -6,6 +6,7 @@ import type { Session } from '../mapping/session.ts';
 import { lacksClock } from '../model/timed/clock-scope.ts';
 import type { Failure } from '../result/result.ts';
 import { type Checks, eventListOf, type Run, runOnce } from '../run/run.ts';
+import { statefulMapping } from '../run/run-twice.ts';
 import { shrink } from '../shrink/shrink.ts';
 import { shrinkersOf } from '../shrink/shrink-simplify.ts';
 import { begin, offerRun, type ReportOptions, reportRun } from './failure.ts';
@@ -20,6 +21,8 @@ export function shrinkAndReport(
   shown: Run,
   options: ReportOptions & { readonly shrinkTriesMax?: number },
 ): Failure {
+  const ofMapping = statefulMapping(session, shown);
+  if (ofMapping !== undefined) return ofMapping;
   // These failures decide the side at fault by themselves, so shrinking gets all the time.
   const isPlain = ['property', 'invariant', 'settled'].includes(shown.found?.kind ?? '');
   const isOver = begin(options, 'events', isPlain ? 1 : undefined);

@@ -11,22 +11,34 @@ import { isAllowed } from './allowed-steps.ts';
 import { abstractionOf, nameOf } from './dictionary.ts';
 import { brokenProperty, type Session } from './session.ts';
 
-/** `step` has passed its checks, and `again` equals the world after it. Describes the first difference. */
-export function uncachedDifference(
+/** `again` equals `world`, which the session has mapped. Describes the first variable that now has another value. */
+export function abstractionDifference(
   session: Session,
-  step: Applied,
+  world: World,
   again: World,
 ): string | undefined {
   const { spec, mapping } = session;
   const plain = abstractionOf(mapping, again);
-  const state = session.infers ? undefined : session.stateOf(step.after);
+  const state = session.infers ? undefined : session.stateOf(world);
   activate(spec);
   for (const [index, name] of spec.variables.entries()) {
     if (mapping.hidden?.includes(name)) continue;
     if ((state?.[index] ?? fromPlain(plain[name])) !== fromPlainUncached(plain[name]))
       return `the abstraction of ${nameOf(mapping)} gave two values of ${name}`;
   }
-  if (state === undefined) return undefined;
+  return undefined;
+}
+
+/** `step` has passed its checks, and `again` equals the world after it. Describes the first difference. */
+export function uncachedDifference(
+  session: Session,
+  step: Applied,
+  again: World,
+): string | undefined {
+  const { spec } = session;
+  const difference = abstractionDifference(session, step.after, again);
+  if (difference !== undefined || session.infers) return difference;
+  const state = session.stateOf(step.after);
   const answer = session.explains(step);
   if (answer.kind === 'stutter') return undefined;
   const passes =

@@ -10,7 +10,8 @@ import { keyOf, worldKey } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
-import { uncachedDifference } from '../mapping/uncached.ts';
+import type { Session } from '../mapping/session.ts';
+import { abstractionDifference, uncachedDifference } from '../mapping/uncached.ts';
 import type { Scope } from '../model/model.ts';
 import type { Failure } from '../result/result.ts';
 import type { Run } from './run.ts';
@@ -31,6 +32,14 @@ export function runAgain({ session, checks }: Stage, run: Run): Failure | undefi
     }
     return undefined;
   });
+}
+
+/** A mapping that keeps state makes correct steps fail. It shows when the initial world is mapped again after the run. */
+export function statefulMapping(main: Session, { found, further = [] }: Run): Failure | undefined {
+  if (found?.kind !== 'step' && found?.kind !== 'invariant') return undefined;
+  const session = further[found.further?.index ?? -1]?.session ?? main;
+  const what = abstractionDifference(session, session.initial, session.initial);
+  return what === undefined ? undefined : inconsistency([], what);
 }
 
 /** The first difference, as a failure; undefined if there is none. */
@@ -94,9 +103,10 @@ function failureOf(events: readonly Event[], when: string, what: string): Failur
 
 function inconsistency(steps: readonly Applied[], what: string): Failure {
   const events = steps.map(({ event }) => event);
-  const summary = `a check of the model gave different results for the same events: at event ${events.length - 1}, ${what}`;
+  const when = events.length === 0 ? 'startup' : `event ${events.length - 1}`;
+  const summary = `a check of the model gave different results for the same events: at ${when}, ${what}`;
   const reason =
-    'the code reached the same states in both runs. Look for a mapping that keeps state, modifies data that it has returned or compares messages by identity, and for random values in the specification';
+    'the code was in the same state both times. Look for a mapping that keeps state, modifies data that it has returned or compares messages by identity, and for random values in the specification';
   return {
     kind: 'inconsistent check',
     summary,

@@ -92,6 +92,18 @@ describe('a mapping whose cached values are wrong', () => {
     expect(failure?.summary).toContain('gave two values of open');
   });
 
+  it('is reported, instead of the code, if it carries a value from one run to the next', () => {
+    let total = 0;
+    const abstraction: typeof tallyMapping.abstraction = (world) => {
+      const state = tallyMapping.abstraction(world);
+      total = Math.max(total, state.total as number);
+      return { ...state, total };
+    };
+    const model = tallyModel({ mapping: { ...tallyMapping, abstraction } });
+    const { failure } = replay(model, tallySpec('replay'), { histories: 20 });
+    expect(failure?.summary).toContain('gave two values of total');
+  });
+
   it('is not confused with one that remembers its results', () => {
     const known = new WeakMap();
     const failure = twice((world) => {

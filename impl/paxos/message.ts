@@ -20,6 +20,7 @@ export interface Setting {
   /** How many unfinished removals a client tracks, and how many of the oldest it retransmits at a time. */
   readonly removalsMax: number;
   readonly removalBatchMax: number;
+  readonly skipFactor: number;
   /** How long an empty register is unused before an acceptor collects it. */
   readonly collectTicks: number;
 }

@@ -24,6 +24,8 @@ export interface PaxosOptions {
   readonly remembered?: number;
   /** How often a client tries before it gives up; default 12. */
   readonly attemptsMax?: number;
+  /** A ballot with priority skips 4, 8 or 16 times this many rounds; default 256, because a near rival uses many during one distant round trip. */
+  readonly skipFactor?: number;
   /** The interval at which a client retransmits the removal of an empty register; default 20. `Infinity` disables it. */
   readonly removalTicks?: number;
   /** How many removals a client tracks while an acceptor is down; default 256. The acceptors collect the registers of older ones. */
@@ -37,7 +39,7 @@ export interface PaxosOptions {
 /** Throws RangeError for invalid options. */
 export function paxos(options: PaxosOptions): Protocol<CollectingProgram | ClientProgram> {
   const { acceptors, clients, remembered = 32, attemptsMax = 12, removalTicks = 20 } = options;
-  const { collectTicks = 200, removalsMax = 256, removalBatchMax = 16 } = options;
+  const { collectTicks = 200, removalsMax = 256, removalBatchMax = 16, skipFactor = 256 } = options;
   const quorum = majority(acceptors.length);
   const { prepareQuorum = quorum, acceptQuorum = quorum } = options;
   const nodes = [...acceptors, ...clients];
@@ -46,6 +48,8 @@ export function paxos(options: PaxosOptions): Protocol<CollectingProgram | Clien
     throw new RangeError('remembered must be a whole number, and at least 1');
   if (!Number.isSafeInteger(attemptsMax) || attemptsMax < 1)
     throw new RangeError('attemptsMax must be a whole number, and at least 1');
+  if (!Number.isInteger(skipFactor) || skipFactor < 1 || skipFactor > 65_536)
+    throw new RangeError('skipFactor must be a whole number from 1 to 65,536');
   if (!(removalTicks >= 1)) throw new RangeError('removalTicks must be at least 1');
   if (!(collectTicks >= 1)) throw new RangeError('collectTicks must be at least 1');
   checkPositive({ removalsMax, removalBatchMax });
@@ -56,6 +60,7 @@ export function paxos(options: PaxosOptions): Protocol<CollectingProgram | Clien
     acceptQuorum,
     remembered,
     attemptsMax,
+    skipFactor,
     removalTicks,
     removalsMax,
     removalBatchMax,
@@ -78,6 +83,7 @@ export function paxos(options: PaxosOptions): Protocol<CollectingProgram | Clien
       changeable: [
         'clients',
         'attemptsMax',
+        'skipFactor',
         'removalTicks',
         'removalsMax',
         'removalBatchMax',

@@ -33,7 +33,6 @@ export const model = defineModel({
     'Rystsov, CASPaxos: Replicated State Machines without logs, 2018',
     'Howard, Malkhi and Spiegelman, Flexible Paxos: Quorum intersection revisited, 2016',
   ],
-  revisions: [{ change: 'a ballot with priority skips more rounds' }],
   recorded,
   mapping,
   mappings: [
@@ -55,6 +54,8 @@ export const model = defineModel({
       clients: ['alice', 'bob', 'carol'],
       remembered,
       attemptsMax: 6,
+      // `drive` enumerates all ballots.
+      skipFactor: 1,
       ...noCollectors,
     }),
     options: { network: 'copies' },

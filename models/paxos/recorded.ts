@@ -13,7 +13,7 @@ export const recorded = {
     "MCRemoval.cfg": [982, 5598, 13],
     "MCContention.cfg": [740, 841, 166],
     "MCContentionSlow.cfg": [19532, 30807, 172],
-    "MCContentionThreeLarge.cfg": [76581, 98784, 361],
+    "MCContentionThreeLarge.cfg": [75549, 97650, 361],
   },
   costs: {
     "messagesPerOperation": 28.6,

@@ -41,6 +41,7 @@ const casPaxos = (fc: FastCheck) =>
     // Stored settings may lack these fields.
     removalsMax: fc.constantFrom(undefined, 1),
     removalBatchMax: fc.constantFrom(undefined, 1),
+    skipFactor: fc.constantFrom(undefined, 4),
   });
 
 const singleDecree = (fc: FastCheck) =>
@@ -66,7 +67,7 @@ export const settings = defineSettings({
     const [count, prepareQuorum, acceptQuorum] = sizes;
     const acceptors = nodeNames('a', count);
     const spare = count - Math.max(prepareQuorum, acceptQuorum);
-    const { removalsMax = 256, removalBatchMax = 16 } = limits;
+    const { removalsMax = 256, removalBatchMax = 16, skipFactor = 1 } = limits;
     const options = {
       acceptors,
       clients,
@@ -75,6 +76,7 @@ export const settings = defineSettings({
       ...limits,
       removalsMax,
       removalBatchMax,
+      skipFactor,
     };
     const moreKeys = keys.filter((name) => name !== key).slice(0, 1);
     const load =
@@ -95,7 +97,7 @@ export const settings = defineSettings({
       clock: { share: 0.4 },
       ...load,
       survives: spare > 0 ? subsets(acceptors, spare) : [],
-      constants: constantsOf(acceptors, prepareQuorum, acceptQuorum),
+      constants: { ...constantsOf(acceptors, prepareQuorum, acceptQuorum), SkipFactor: skipFactor },
     };
   },
 });
@@ -108,6 +110,7 @@ function constantsOf(
   const quorumsOf = (size: number) => new Set(subsets(acceptors, size).map((q) => new Set(q)));
   return {
     Acceptor: new Set(acceptors),
+    'CasPaxos!MaxBallot': 240_000,
     PrepareQuorum: quorumsOf(prepareQuorum),
     AcceptQuorum: quorumsOf(acceptQuorum),
     Quorum: quorumsOf(majority(acceptors.length)),

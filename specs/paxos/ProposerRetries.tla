@@ -37,10 +37,13 @@ RetriesInit == proposer = [p \in Proposer |-> Idle(0)]
 ----------------------------------------------------------------------------
 Priority(timeouts, cause) == IF cause = "refusal" THEN timeouts ELSE 0
 
-\* A near rival may have used many rounds while the refusal was in flight.
+\* The code's option skipFactor. A configuration may override it.
+SkipFactor == 1
+
+\* The rival may have used some rounds while the refusal was in flight.
 Skip(priority) ==
     IF priority = 0 THEN 1
-    ELSE IF priority < 3 THEN 4 ^ (priority + 3) ELSE 4096
+    ELSE SkipFactor * (IF priority < 3 THEN 2 ^ (priority + 1) ELSE 16)
 
 Begin(p, round, timeouts, cause) ==
     proposer' = [proposer EXCEPT ![p] =

@@ -5,7 +5,7 @@ import { accept, finish, serverProgram } from '../../../impl/retry-budget/server
 test('most of the work still ends by its deadline', () => {
   const setting = { workTicks: 5, queueMax: 50 } as never;
   const [lateWorkTicks, calls] = [7, 100];
-  let { state } = serverProgram(setting).start('server', []);
+  let { state } = serverProgram(setting).start('server', [], new Map());
   for (let now = 0; now <= calls * lateWorkTicks; now++) {
     if (now % lateWorkTicks === 0) state = finish(state, setting, now)?.state ?? state;
     const request = { type: 'Request', source: 'front', number: now, body: '', left: 50 };

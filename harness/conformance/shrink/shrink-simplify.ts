@@ -24,11 +24,16 @@ export function simplerEvents(session: Session, already: readonly Event[] = []):
   return function* (events) {
     yield* withoutOneCall(session.initial, already, events);
     yield* joinedWaits(events);
+    let world = session.initial;
+    const unapplied = [...already];
     for (const [index, event] of events.entries()) {
-      const before = [...already, ...events.slice(0, index)];
-      for (const other of [...simplerVariants(event), ...offeredBefore(session, event, before)]) {
-        yield [...events.slice(0, index), other, ...events.slice(index + 1)];
+      for (const other of simplerVariants(event)) yield events.with(index, other);
+      if (event.type === 'call' || event.type === 'input') {
+        ({ world } = applyAll(world, unapplied.splice(0)));
+        for (const other of listedBefore(session.scope.workload(world), event))
+          yield events.with(index, other);
       }
+      unapplied.push(event);
     }
     if (already.length === 0) yield* renamed(session.scope.protocol.nodes, events);
   };
@@ -82,10 +87,10 @@ function simplerVariants(event: Event): readonly Event[] {
 }
 
 /** The calls or inputs that the workload lists before this one in the same world. */
-function offeredBefore(session: Session, event: Event, before: readonly Event[]): readonly Event[] {
-  if (event.type !== 'call' && event.type !== 'input') return [];
-  const { world } = applyAll(session.initial, before);
-  const offered = session.scope.workload(world);
+function listedBefore(
+  offered: readonly Event[],
+  event: Extract<Event, { type: 'call' | 'input' }>,
+): readonly Event[] {
   const { crashAfter: _, ...uncut } = event;
   const own = offered.findIndex((other) => keyOf(other) === keyOf(uncut));
   return own < 0 ? [] : offered.slice(0, own).filter(({ type }) => type === event.type);

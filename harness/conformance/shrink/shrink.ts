@@ -27,37 +27,44 @@ export function shrink(
   isOver: () => boolean = () => false,
 ): Shrunk {
   let tries = 0;
-  const attempt: Try = (candidate) => {
-    if (tries >= triesMax || isOver()) return undefined;
-    tries += 1;
-    return again(candidate);
+  const isSpent = (): boolean => tries >= triesMax || isOver();
+  const firstOf: FirstOf = (candidates, lengthMax) => {
+    // Making a candidate can cost as much as trying it, so none is made once the budget is spent.
+    if (isSpent()) return undefined;
+    for (const candidate of candidates) {
+      tries += 1;
+      const failing = again(candidate);
+      if (failing !== undefined && failing.length <= lengthMax) return failing;
+      if (isSpent()) break;
+    }
+    return undefined;
   };
   let current = events;
   for (;;) {
-    const without = removeWholes(current, attempt, coarse);
-    const removed = removeOneByOne(removeChunks(without, attempt), attempt);
-    const simplified = simplify(removed, attempt, simpler);
-    if (simplified === removed)
-      return { events: removed, tries, minimal: tries < triesMax && !isOver() };
+    const without = repeated(current, (list) => firstOf(coarse(list), list.length));
+    const removed = repeated(removeChunks(without, firstOf), (list) =>
+      firstOf(withoutChunk(list, 1), list.length - 1),
+    );
+    const simplified = firstOf(simpler(removed), removed.length);
+    if (simplified === undefined) return { events: removed, tries, minimal: !isSpent() };
     current = simplified;
   }
 }
 
-/** Applies coarse candidates while one still fails. Returns the same list if none does. */
-function removeWholes(events: readonly Event[], attempt: Try, coarse: Simpler): readonly Event[] {
+/** The result of the first candidate that fails with at most `lengthMax` events. */
+type FirstOf = (candidates: ReturnType<Simpler>, lengthMax: number) => ReturnType<Try>;
+
+function repeated(events: readonly Event[], improve: Try): readonly Event[] {
   let current = events;
-  for (;;) {
-    const failing = simplify(current, attempt, coarse);
-    if (failing === current) return current;
-    current = failing;
-  }
+  for (let next = improve(current); next !== undefined; next = improve(current)) current = next;
+  return current;
 }
 
 /** Removes ever smaller chunks of events, like the complements of ddmin. */
-function removeChunks(events: readonly Event[], attempt: Try): readonly Event[] {
+function removeChunks(events: readonly Event[], firstOf: FirstOf): readonly Event[] {
   let current = events;
   for (let size = current.length >> 1; size > 1; ) {
-    const shorter = firstShorter(current, size, attempt);
+    const shorter = firstOf(withoutChunk(current, size), current.length - 1);
     if (shorter === undefined) size >>= 1;
     else {
       current = shorter;
@@ -67,34 +74,8 @@ function removeChunks(events: readonly Event[], attempt: Try): readonly Event[] 
   return current;
 }
 
-function removeOneByOne(events: readonly Event[], attempt: Try): readonly Event[] {
-  let current = events;
-  for (;;) {
-    const shorter = firstShorter(current, 1, attempt);
-    if (shorter === undefined) return current;
-    current = shorter;
-  }
-}
-
 // Start at the end: late events are most often unnecessary, and later events depend on early ones.
-function firstShorter(
-  events: readonly Event[],
-  size: number,
-  attempt: Try,
-): readonly Event[] | undefined {
-  for (let end = events.length; end > 0; end -= size) {
-    const start = Math.max(0, end - size);
-    const shorter = attempt([...events.slice(0, start), ...events.slice(end)]);
-    if (shorter !== undefined && shorter.length < events.length) return shorter;
-  }
-  return undefined;
-}
-
-/** The first simpler list that still fails, or the same list if there is none. */
-function simplify(events: readonly Event[], attempt: Try, simpler: Simpler): readonly Event[] {
-  for (const candidate of simpler(events)) {
-    const failing = attempt(candidate);
-    if (failing !== undefined && failing.length <= events.length) return failing;
-  }
-  return events;
+function* withoutChunk(events: readonly Event[], size: number): Iterable<readonly Event[]> {
+  for (let end = events.length; end > 0; end -= size)
+    yield [...events.slice(0, Math.max(0, end - size)), ...events.slice(end)];
 }

@@ -16,17 +16,22 @@ import {
 } from './clock.ts';
 import type { ClockEvent, Event } from './event.ts';
 import { memoized } from './memoize.ts';
-import { withNode } from './step.ts';
-import { changed, type NodeClock, type NodeWorld, type World } from './world.ts';
+import { nodeOf, withNode } from './step.ts';
+import {
+  changed,
+  changedClock,
+  type NodeClock,
+  type NodeWorld,
+  type World,
+  withClock,
+} from './world.ts';
 
 /** The world after a clock event, or undefined if the event is not enabled. */
 export function applyClockEvent(world: World, event: ClockEvent): World | undefined {
   if (event.type === 'startClock') return startClock(world, event.delay ?? 0);
   if (event.type === 'elapse') return elapse(world, event.ticks);
-  const node = world.nodes.get(event.node);
-  if (world.clock === undefined || node?.clock === undefined) return undefined;
-  const clock = disturbed(node.clock, event, { now: world.clock.now, isUp: node.up });
-  return clock && withNode(world, event.node, { ...node, clock });
+  const clock = disturbedClock(world, event);
+  return clock && withNode(world, event.node, withClock(nodeOf(world, event.node), clock));
 }
 
 function startClock(world: World, delay: number): World | undefined {
@@ -57,7 +62,7 @@ function isDuration(ticks: number): boolean {
 
 function withClocks(world: World, clockOf: (node: NodeWorld) => NodeClock): World {
   const nodes = new Map<NodeId, NodeWorld>();
-  for (const [name, node] of world.nodes) nodes.set(name, { ...node, clock: clockOf(node) });
+  for (const [name, node] of world.nodes) nodes.set(name, withClock(node, clockOf(node)));
   return changed(world, { nodes });
 }
 
@@ -65,28 +70,33 @@ function advanced(clock: NodeClock, ticks: number): NodeClock {
   return { ...clock, reading: clock.reading + ticks * exactRate, offset: clock.offset + ticks };
 }
 
-/** A rate or an offset replaces the one before it, so removing an event never takes a clock beyond a model's bounds. */
-function disturbed(
-  clock: NodeClock,
-  event: Extract<ClockEvent, { readonly node: NodeId }>,
-  { now, isUp }: { readonly now: number; readonly isUp: boolean },
-): NodeClock | undefined {
+export type ClockFault = Extract<ClockEvent, { readonly node: NodeId }>;
+
+/**
+ * The node's clock after a fault, or undefined if that is not enabled. A rate or an offset replaces the one before it, so
+ * removing an event never takes a clock beyond a model's bounds.
+ */
+export function disturbedClock(world: World, event: ClockFault): NodeClock | undefined {
+  const node = world.nodes.get(event.node);
+  if (world.clock === undefined || node?.clock === undefined) return undefined;
+  const { clock, up: isUp } = node;
+  const { now } = world.clock;
   switch (event.type) {
     case 'drift': {
       const rate = Math.round(event.rate * exactRate);
       if (!isDuration(rate) || rate === clock.rate) return undefined;
-      return { ...clock, since: now, reading: readingAt(clock, now), rate };
+      return changedClock(clock, { since: now, reading: readingAt(clock, now), rate });
     }
     case 'jump': {
       const { offset } = event;
       return Number.isSafeInteger(offset) && offset !== clock.offset
-        ? { ...clock, offset }
+        ? changedClock(clock, { offset })
         : undefined;
     }
     case 'pause':
       // A node runs for at least one tick between two pauses. Otherwise they would add up to a longer one.
       if (!isUp || !isDuration(event.ticks) || (clock.pausedUntil ?? -1) >= now) return undefined;
-      return { ...clock, pausedUntil: now + event.ticks };
+      return changedClock(clock, { pausedUntil: now + event.ticks });
   }
 }
 
@@ -113,9 +123,9 @@ function atTimer(world: World, name: NodeId, timer: string): NodeWorld | undefin
   if (node?.clock === undefined || at === undefined) return undefined;
   const due = new Map(node.clock.due);
   due.delete(timer);
-  const clock = { ...node.clock, due };
+  const clock = changedClock(node.clock, { due });
   if (world.clock !== undefined)
-    return dueTime(node.clock, timer) <= trueTime(world) ? { ...node, clock } : undefined;
+    return dueTime(node.clock, timer) <= trueTime(world) ? withClock(node, clock) : undefined;
   return { ...node, clock: advanced(clock, Math.max(0, at - timeOf(world, name).monotonic)) };
 }
 

@@ -5,7 +5,7 @@
  */
 import { type Effect, type NodeId, type Time, undeclaredTime } from '../../impl/protocol.ts';
 import { pendingSyncs } from './disk.ts';
-import type { NodeClock, NodeWorld, World } from './world.ts';
+import { changedClock, type NodeClock, type NodeWorld, type World } from './world.ts';
 
 /** Rates and monotonic readings are kept in thousandths of a tick, so that all arithmetic is exact. */
 export const exactRate = 1000;
@@ -85,13 +85,14 @@ export function withDueTimes(
   monotonic: number,
   effects: readonly Effect[],
 ): NodeClock {
+  if (!effects.some(({ kind }) => kind === 'setTimer' || kind === 'cancelTimer')) return clock;
   const due = new Map(clock.due);
   for (const effect of effects) {
     if (effect.kind === 'cancelTimer') due.delete(effect.timer);
     if (effect.kind === 'setTimer')
       due.set(effect.timer, monotonic + Math.max(0, Math.ceil(effect.ticks)));
   }
-  return { ...clock, due };
+  return changedClock(clock, { due });
 }
 
 /** The clock of a node that crashes or starts at `now`. The rate and the wall clock belong to the machine, and stay. */

@@ -89,7 +89,9 @@ function atRisk({ pending }: Disk): readonly Entry[] {
 
 /** The tags of the syncs in progress, oldest first. */
 export function pendingSyncs({ pending }: Disk): readonly string[] {
-  return pending.flatMap(({ item }) => (item.kind === 'sync' ? [item.tag] : []));
+  const tags: string[] = [];
+  for (const { item } of pending) if (item.kind === 'sync') tags.push(item.tag);
+  return tags;
 }
 
 /** Writes bytes, creating the file if needed. A gap after the end of the file is filled with zeros. */

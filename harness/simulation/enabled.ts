@@ -2,6 +2,7 @@
  * Enumerates the enabled events in a fixed order: the protocol's own steps, then the faults that the scope allows.
  * Calls and inputs are not included, because they come from the workload.
  */
+
 import type { Effect, Envelope, NodeId } from '../../impl/protocol.ts';
 import { trial } from './apply.ts';
 import { dueTime, isPaused, timeLimit, timeOf } from './clock.ts';
@@ -24,24 +25,26 @@ const noFaults: FaultScope = { faults: [], crashesMax: 0 };
  * take no steps, and an `elapse` leads to the next due timer. Faults of clocks come from the generator.
  */
 export function enabledEvents(world: World, scope: FaultScope = noFaults): Event[] {
-  const allowed = new Set<Fault>(scope.faults);
+  const { faults } = scope;
   const copies = distinct(world.network.inFlight);
-  const inputs = [
-    ...deliveries(world, copies, allowed.has('reordering')),
-    ...enabledTimers(world, scope),
-    ...restarts(world),
-    ...syncs(world),
-  ];
+  const inputs = deliveries(world, copies, faults.includes('reordering')).concat(
+    enabledTimers(world, scope),
+    restarts(world),
+    syncs(world),
+  );
   const steps =
     world.clock === undefined ? inputs : inputs.filter((event) => isAwake(world, event));
-  const events: Event[] = [...steps, ...waiting(world)];
+  const events = steps.concat(waiting(world));
   const at = { world, scope, copies, steps, crashable: crashableNodes(world, scope) };
-  for (const [fault, list] of listers) if (allowed.has(fault as Fault)) events.push(...list(at));
-  if (diskFaultCount(world) < (scope.diskFaultsMax ?? Number.POSITIVE_INFINITY))
+  for (const { fault, list } of listers) if (faults.includes(fault)) events.push(...list(at));
+  const ofDisks = diskListers.filter(({ fault }) => faults.includes(fault));
+  if (
+    ofDisks.length > 0 &&
+    diskFaultCount(world) < (scope.diskFaultsMax ?? Number.POSITIVE_INFINITY)
+  )
     for (const [node, own] of world.nodes)
-      for (const [fault, list] of diskListers)
-        if (allowed.has(fault as Fault)) events.push(...list(node, own, world));
-  if (allowed.has('partition')) events.push(...partitions(world));
+      for (const { list } of ofDisks) events.push(...list(node, own, world));
+  if (faults.includes('partition')) events.push(...partitions(world));
   if (world.network.blocked.size > 0) events.push({ type: 'heal' });
   return events;
 }
@@ -55,11 +58,15 @@ interface Situation {
 }
 type ListedElsewhere = keyof typeof diskFaults | 'reordering' | 'partition' | FaultOf<'clock'>;
 
+function inOrder<List>(lists: { [F in Fault]?: List }): { fault: Fault; list: List }[] {
+  return Object.entries(lists).map(([fault, list]) => ({ fault: fault as Fault, list }));
+}
+
 /** The events of each fault. Their order determines seeded runs. */
-const listers = Object.entries({
+const listers = inOrder<(at: Situation) => Event[]>({
   loss: drops,
   duplication: duplicates,
-  crash: ({ world, crashable }) => crashable.flatMap((node) => crashes(world, node)),
+  crash: crashes,
   'torn write': ({ world, scope, crashable }) =>
     crashable.flatMap((node) =>
       survivingWrites(world, node, scope.survivors).map((kept) => ({ type: 'crash', node, kept })),
@@ -81,18 +88,27 @@ export function crashPointsOf(
   scope: FaultScope,
   known?: readonly Effect[],
 ): Event[] {
-  if (!scope.faults.includes('crash in the middle of a step')) return [];
   const node = nodeOfStep(event);
-  if (node === undefined || !mayCrashNow(world, scope, node)) return [];
+  if (node === undefined || !mayBeInterrupted(world, scope, node)) return [];
   const effects = known ?? trial(world, event)?.effects ?? [];
-  const cuts: Event[] = [];
+  return crashPlacesOf(world, event, effects).map((place) => interrupted(event, place));
+}
+
+/** The values of `crashAfter` for a step with these effects. */
+export function crashPlacesOf(world: World, event: Event, effects: readonly Effect[]): number[] {
+  const places: number[] = [];
   let seen = leavesTrace(world, event);
-  for (const [index, { kind }] of effects.entries()) {
+  for (let index = 0; index < effects.length; index++) {
+    const { kind } = effects[index] as Effect;
     if (kind === 'setTimer' || kind === 'cancelTimer') continue; // a crash clears timers anyway
-    if (seen) cuts.push({ ...event, crashAfter: index } as Event);
+    if (seen) places.push(index);
     seen = true;
   }
-  return cuts;
+  return places;
+}
+
+export function interrupted(event: Event, crashAfter: number): Event {
+  return { ...event, crashAfter } as Event;
 }
 
 /** Whether a crash right after the input was consumed differs from a crash before it arrived. */
@@ -167,7 +183,7 @@ export function enabledTimers(world: World, scope: FaultScope): Timer[] {
   const events: Timer[] = [];
   for (const [node, { timers: set }] of world.nodes) {
     if (set.size === 0) continue;
-    for (const timer of [...set.keys()].sort())
+    for (const timer of set.size === 1 ? set.keys() : [...set.keys()].sort())
       if (mayFire(world, node, timer, scope)) events.push({ type: 'timer', node, timer });
   }
   return events;
@@ -192,10 +208,14 @@ function syncs(world: World): Event[] {
  * A machine crash, which loses all unsynced data, and a process crash, which keeps it. They differ only if some data is
  * not durable, which includes data whose sync has failed.
  */
-function crashes(world: World, node: NodeId): Event[] {
-  const machine: Event = { type: 'crash', node };
-  if (world.nodes.get(node)?.disk.pending.length === 0) return [machine];
-  return [machine, { type: 'crash', node, kept: { writes: 'cache' } }];
+function crashes({ world, crashable }: Situation): Event[] {
+  const events: Event[] = [];
+  for (const node of crashable) {
+    events.push({ type: 'crash', node });
+    if (world.nodes.get(node)?.disk.pending.length !== 0)
+      events.push({ type: 'crash', node, kept: { writes: 'cache' } });
+  }
+  return events;
 }
 
 /**
@@ -258,7 +278,7 @@ const diskFaults = {
   'old backup': (node, { up, records }): Event[] =>
     up ? [] : records.map((_, count) => ({ type: 'rollBack', node, records: count })),
 } satisfies { [F in Fault]?: (node: NodeId, own: NodeWorld, world: World) => Event[] };
-const diskListers = Object.entries(diskFaults);
+const diskListers = inOrder(diskFaults);
 
 function middles(size: number, sectorBytes: number): number[] {
   const offsets: number[] = [];
@@ -305,7 +325,8 @@ export function isCrashTolerated(world: World, scope: FaultScope, node: NodeId):
   return failed <= downMax;
 }
 
-function mayCrashNow(world: World, scope: FaultScope, node: NodeId): boolean {
+export function mayBeInterrupted(world: World, scope: FaultScope, node: NodeId): boolean {
+  if (!scope.faults.includes('crash in the middle of a step')) return false;
   const isInBudget = isCrashable(scope, node) && crashCount(world) < scope.crashesMax;
   return isInBudget && isCrashTolerated(world, scope, node);
 }
@@ -318,29 +339,30 @@ function isCrashable({ crashable }: FaultScope, node: NodeId): boolean {
  * A small sample of one-way partitions: each node against the rest, and two splits in half (by position and by parity),
  * each in both directions. Two opposite partitions isolate a node. A partition that blocks no new link is not enabled.
  */
-function partitions(world: World): Event[] {
+function partitions({ protocol, nodes, network: { blocked } }: World): readonly Event[] {
+  if (!splitsOf.has(protocol)) splitsOf.set(protocol, splits([...nodes.keys()]));
   const events: Event[] = [];
-  const { blocked } = world.network;
-  for (const [from, to] of splits([...world.nodes.keys()])) {
-    const isNew =
-      blocked.size === 0 || from.some((a) => to.some((b) => !blocked.has(linkBetween(a, b))));
-    if (isNew) events.push({ type: 'partition', from, to });
-  }
+  for (const { event, links } of splitsOf.get(protocol) ?? [])
+    if (blocked.size === 0 || links.some((link) => !blocked.has(link))) events.push(event);
   return events;
 }
 
-type Split = readonly [from: readonly NodeId[], to: readonly NodeId[]];
+interface Split {
+  readonly event: Extract<Event, { type: 'partition' }>;
+  readonly links: readonly string[];
+}
+
+const splitsOf = new WeakMap<World['protocol'], readonly Split[]>();
 
 function splits(nodes: readonly NodeId[]): readonly Split[] {
-  const known = splitsOf.get(nodes.join());
-  if (known !== undefined) return known;
   const family: Split[] = [];
   const split = (isLeft: (node: NodeId, index: number) => boolean) => {
     const left = nodes.filter(isLeft);
     const right = nodes.filter((node) => !left.includes(node));
     for (const [from, to] of [[left, right] as const, [right, left] as const]) {
-      const isNew = !family.some((known) => known[0].join() === from.join());
-      if (isNew && from.length > 0 && to.length > 0) family.push([from, to]);
+      const isNew = !family.some(({ event }) => event.from.join() === from.join());
+      const links = from.flatMap((source) => to.map((dest) => linkBetween(source, dest)));
+      if (isNew && links.length > 0) family.push({ event: { type: 'partition', from, to }, links });
     }
   };
   for (const node of nodes) split((other) => other === node);
@@ -349,7 +371,5 @@ function splits(nodes: readonly NodeId[]): readonly Split[] {
     split((_, index) => index < nodes.length / 2);
     split((_, index) => index % 2 === 0);
   }
-  splitsOf.set(nodes.join(), family);
   return family;
 }
-const splitsOf = new Map<string, readonly Split[]>();

@@ -85,14 +85,14 @@ export function worldKey(world: World): string {
 /**
  * Short keys for one search: each distinct part of a world (a node, a message) is numbered the
  * first time it is seen. Keys of one numbering compare exactly as `worldKey` does and cost a tenth
- * of its memory; they mean nothing outside it.
+ * of its memory; they mean nothing outside it. Worlds in different `context`s get different keys.
  */
-export function numberedWorldKeys(): (world: World) => string {
+export function numberedWorldKeys(): (world: World, context?: string) => string {
   const numbering = new WorldNumbering();
   // Most worlds of a run already differ in their outline. The full key is computed only when an outline repeats.
   const firsts = new Map<string, { readonly world: World; key?: string }>();
-  return (world) => {
-    const outline = outlineOf(world);
+  return (world, context = '') => {
+    const outline = `${context}\n${outlineOf(world)}`;
     const first = firsts.get(outline);
     if (first === undefined) {
       firsts.set(outline, { world });
@@ -100,16 +100,18 @@ export function numberedWorldKeys(): (world: World) => string {
     }
     first.key ??= numbering.keyOf(first.world);
     const key = numbering.keyOf(world);
-    return key === first.key ? outline : key;
+    return key === first.key ? outline : `${context}\n${key}`;
   };
 }
 
 /** A cheap summary that is equal for worlds with equal keys. It has no semicolon, so it never equals a numbered key. */
-function outlineOf({ network, history, nodes }: World): string {
-  let outline = `${network.everSent.length} ${network.inFlight.length} ${history.length}`;
-  for (const { disk, records, timers } of nodes.values())
-    outline += ` ${records.length},${timers.size},${disk.pending.length}`;
-  return outline;
+function outlineOf({ network, history, nodes, clock }: World): string {
+  let sizes = 0;
+  for (const { disk, records, timers, clock: own } of nodes.values()) {
+    const size = 1024 * records.length + 32 * timers.size + disk.pending.length;
+    sizes = (Math.imul(sizes, 0x01000193) + size + (own?.reading ?? 0)) & 0x3fffffff;
+  }
+  return `${network.everSent.length} ${network.inFlight.length} ${history.length} ${clock?.now} ${sizes}`;
 }
 
 export class WorldNumbering {

@@ -47,6 +47,7 @@ export function settle(world: World, options: SettleOptions = {}): Settled {
   const { eventsMax = 10_000, down = [], keepsFaults = false, until } = options;
   const schedule = new Schedule(world, down, keepsFaults);
   const worldKey = numberedWorldKeys();
+  const unclocked = new Map<NodeWorld, NodeWorld>();
   const seen = new Map<string, number>();
   const steps: Applied[] = [];
   let current = world;
@@ -58,7 +59,7 @@ export function settle(world: World, options: SettleOptions = {}): Settled {
     end: how,
   });
   for (;;) {
-    const key = `${worldKey(timeless(current))}\n${schedule.key(current)}`;
+    const key = worldKey(timeless(current, unclocked), schedule.key(current));
     const before = seen.get(key);
     if (before !== undefined) return { ...end('livelock'), cycle: before };
     seen.set(key, steps.length);
@@ -75,10 +76,16 @@ export function settle(world: World, options: SettleOptions = {}): Settled {
 }
 
 /** A world on a clock without its absolute times, which a protocol that does not read the clock cannot observe. */
-function timeless(world: World): World {
+function timeless(world: World, known: Map<NodeWorld, NodeWorld>): World {
   if (world.clock === undefined || world.protocol.readsClock === true) return world;
   const nodes = new Map<NodeId, NodeWorld>();
-  for (const [name, { clock: _, ...node }] of world.nodes) nodes.set(name, node);
+  for (const [name, node] of world.nodes) {
+    if (!known.has(node)) {
+      const { clock: _, ...rest } = node;
+      known.set(node, rest);
+    }
+    nodes.set(name, known.get(node) as NodeWorld);
+  }
   return { ...world, nodes, clock: undefined };
 }
 

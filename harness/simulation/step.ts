@@ -205,10 +205,8 @@ function changeOwn(
   const { records, disk, timers } = node;
   const draft: OwnDraft = { world, self, records, disk, timers, halted: false };
   for (const effect of effects) changeOwnBy(draft, effect);
-  const next = changedNode(node, state, draft);
-  if (node.clock === undefined) return { next, halted: draft.halted };
-  const clock = withDueTimes(node.clock, timeOf(world, self).monotonic, effects);
-  return { next: { ...next, clock }, halted: draft.halted };
+  const clock = node.clock && withDueTimes(node.clock, timeOf(world, self).monotonic, effects);
+  return { next: changedNode(node, state, draft, clock), halted: draft.halted };
 }
 
 function changeOwnBy(draft: OwnDraft, effect: Effect): void {

@@ -9,7 +9,13 @@ import { type Atom, AtomTable, compileAtoms } from './temporal/formula.ts';
 import { FormulaReader } from './temporal/reader.ts';
 import { codeOf, useVocabulary } from './values/intern.ts';
 
-const programs = new WeakMap<Spec, Program>();
+/** Programs with an entry for each condition. A state at rest seldom enables one, so `taken` is compiled on first use. */
+interface Conditions {
+  readonly enabled: Program;
+  taken(): Program;
+}
+
+const compiled = new WeakMap<Spec, Conditions>();
 
 /** Next may let any of millions of ticks pass, and that many successors do not fit in memory. */
 const successorsMax = 50_000;
@@ -28,20 +34,20 @@ export function fairSuccessors(
   state: State,
   isSelected: (action: string) => boolean,
 ): readonly Successor[] | undefined {
-  const program = programs.get(spec) ?? compileFairSteps(spec as LoadedSpec);
-  programs.set(spec, program);
+  const conditions = compiled.get(spec) ?? compileFairSteps(spec as LoadedSpec);
+  compiled.set(spec, conditions);
   useVocabulary((spec as LoadedSpec).specification.vocabulary);
   const codes = Int32Array.from(state, codeOf);
   // Quantified fairness has hundreds of conditions, and few are enabled. Only those are tried on each successor.
-  const enabled = [...program.entries.keys()].filter((index) => {
-    if (index % 2 === 0) return false;
-    program.load(codes, 0);
-    return mayHold(() => runEntry(program, index - 1));
+  const enabled = [...conditions.enabled.entries.keys()].filter((index) => {
+    conditions.enabled.load(codes, 0);
+    return mayHold(() => runEntry(conditions.enabled, index));
   });
   if (enabled.length === 0) return [];
   const { successors, error } = enumerableSuccessors(spec, state);
   const fair = successors.filter(({ action, state: next }) => {
     if (!isSelected(action) || next.every((value, i) => value === state[i])) return false;
+    const program = conditions.taken();
     program.load(codes, 0);
     program.loadNext(Int32Array.from(next, codeOf), 0);
     return enabled.some((isTaken) => runEntry(program, isTaken));
@@ -70,8 +76,7 @@ function mayHold(isEnabled: () => boolean): boolean {
   return orError(isEnabled) !== false;
 }
 
-/** The entries are pairs: whether a condition is enabled, and whether it is taken. */
-function compileFairSteps({ specification }: LoadedSpec): Program {
+function compileFairSteps({ specification }: LoadedSpec): Conditions {
   const { variables, vocabulary, texts } = specification;
   useVocabulary(vocabulary);
   const table = new AtomTable();
@@ -83,10 +88,8 @@ function compileFairSteps({ specification }: LoadedSpec): Program {
     textOf: sourceText(texts),
   });
   const { fairness } = reader.readAssumptions(specification.fairness, 'implied');
-  return compileAtoms({
-    variables,
-    atoms: fairness.flatMap(({ enabled, taken }) =>
-      [enabled, taken].map((atom) => table.atoms[atom] as Atom),
-    ),
-  });
+  const compile = (part: keyof Conditions): Program =>
+    compileAtoms({ variables, atoms: fairness.map((each) => table.atoms[each[part]] as Atom) });
+  let taken: Program | undefined;
+  return { enabled: compile('enabled'), taken: () => (taken ??= compile('taken')) };
 }

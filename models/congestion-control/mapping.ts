@@ -16,7 +16,6 @@ import type { Ack, Message, Packet } from '../../impl/congestion-control/message
 import type { Gateway } from '../../impl/congestion-control/queue.ts';
 import type { Server } from '../../impl/congestion-control/receiver.ts';
 import type { Flow } from '../../impl/congestion-control/sender.ts';
-import { reusing } from '../lib/reusing.ts';
 
 const spec = defineSignature({
   module: 'CongestionControl',
@@ -61,7 +60,7 @@ type Action = ActionOf<typeof spec>;
 const watched = 'alice';
 
 export const mapping = spec.mapping({
-  abstraction: reusing((world) => {
+  abstraction: (world) => {
     const { flow, connection } = clientOf(world, watched);
     const { window, time: _, ...numbers } = flow;
     const server = world.nodes.get('server')?.state as Server | undefined;
@@ -74,7 +73,7 @@ export const mapping = spec.mapping({
       ...channelsIn(world),
       received: new Set([...inOrder, ...(isKnown ? inbox.outOfOrder.keys() : [])]),
     };
-  }),
+  },
 
   actions: {
     call: ({ before, after }) => {

@@ -11,7 +11,6 @@ import type { Message, ServerRecord } from '../../impl/consistent-hashing/messag
 import type { Command } from '../../impl/consistent-hashing/ring-service.ts';
 import type { Server } from '../../impl/consistent-hashing/store.ts';
 import { pieceOf } from '../../impl/lib/collections/large-map.ts';
-import { reusing } from '../lib/reusing.ts';
 import {
   isHandedOver,
   isServer,
@@ -53,7 +52,7 @@ function copiedBy(
 }
 
 export const mapping = spec.mapping({
-  abstraction: reusing((world) => {
+  abstraction: (world) => {
     const servers = serversOf(world).map((name) => serverOf(world, name));
     const told = (world.network.everSent as readonly Message[]).flatMap((one) =>
       toldBy(world, one),
@@ -65,7 +64,7 @@ export const mapping = spec.mapping({
       told: new Set([...toldAtFirst(world.protocol), ...told]),
       copied: new Map(servers.map((server) => [server.self, copiedBy(world, server)])),
     };
-  }),
+  },
 
   actions: {
     deliver: actionsOf,

@@ -9,7 +9,6 @@ import {
 import type { Message, MessageOf, ServerRecord } from '../../impl/consistent-hashing/message.ts';
 import type { Server } from '../../impl/consistent-hashing/store.ts';
 import type { View } from '../../impl/consistent-hashing/view.ts';
-import { reusing } from '../lib/reusing.ts';
 import { serverOf, serversOf } from './projection.ts';
 
 const spec = defineSignature({
@@ -31,7 +30,7 @@ export function sourcesOf(node: string, view: View): ReadonlySet<string> {
 }
 
 export const streamingMapping = spec.mapping({
-  abstraction: reusing((world) => {
+  abstraction: (world) => {
     const names = serversOf(world);
     const servers = new Map(names.map((name) => [name, serverOf(world, name)]));
     const each = <T>(value: (server: Server) => T): ReadonlyMap<string, T> =>
@@ -54,7 +53,7 @@ export const streamingMapping = spec.mapping({
         ),
       ),
     };
-  }),
+  },
   actions: { deliver: actionsOf, timer: actionsOf, crash: stutter, restart: actionsOf },
 });
 

@@ -14,7 +14,6 @@ import {
 import { type MessageOf, ticks } from '../../impl/leader-lease/message.ts';
 import type { Session } from '../../impl/leader-lease/session.ts';
 import { cached } from '../lib/cached.ts';
-import { reusing } from '../lib/reusing.ts';
 import {
   actionsOf,
   endedByCrash,
@@ -68,7 +67,7 @@ const zero = clocksAt(0);
 const none: ReadonlySet<never> = new Set();
 
 export const clocksMapping = spec.mapping({
-  abstraction: reusing((world) => {
+  abstraction: (world) => {
     const since = new Map(sessionsOf(world).map((name) => [name, zero]));
     const pending = new Map<string, ReadonlySet<unknown>>(
       sessionsOf(world).map((name) => [name, none]),
@@ -82,7 +81,7 @@ export const clocksMapping = spec.mapping({
       pending.set(name, new Set(records));
     }
     return { ...leaseState(world), held: 0, since, renewals: pending };
-  }),
+  },
   actions: {
     deliver: clockedActions,
     timer: clockedActions,

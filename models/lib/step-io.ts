@@ -19,17 +19,19 @@ export interface MessageReaders<Message extends Typed> {
 
 /** Typed readers for the messages of one protocol. */
 export function messageReaders<Message extends Typed>(): MessageReaders<Message> {
-  const isOf = (message: unknown, types: readonly string[]): boolean =>
-    types.includes((message as Typed).type);
   return {
     received: ({ event }, type) =>
-      event.type === 'deliver' && isOf(event.message, [type])
+      event.type === 'deliver' && event.message.type === type
         ? (event.message as never)
         : undefined,
-    sent: ({ effects }, ...types) =>
-      effects.flatMap((effect) =>
-        effect.kind === 'send' && isOf(effect.message, types) ? [effect.message as never] : [],
-      ),
+    sent({ effects }, ...types) {
+      // Many properties call this at every step, and `flatMap` is several times as slow.
+      const messages: never[] = [];
+      for (const effect of effects)
+        if (effect.kind === 'send' && types.includes(effect.message.type as never))
+          messages.push(effect.message as never);
+      return messages;
+    },
   };
 }
 

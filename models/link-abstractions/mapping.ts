@@ -12,7 +12,6 @@ import {
 import type { Data, DiskRecord, Send } from '../../impl/link-abstractions/message.ts';
 import type { Link } from '../../impl/link-abstractions/perfect-link.ts';
 import { cached } from '../lib/cached.ts';
-import { reusing } from '../lib/reusing.ts';
 import { genuineIn } from './attacker.ts';
 
 type Named = Pick<Data, 'source' | 'dest' | 'epoch' | 'number' | 'text'>;
@@ -22,7 +21,7 @@ const named = cached(
 );
 const nameOf = cached(({ source, epoch, number }: Named) => ({ source, epoch, number }));
 
-const abstraction = reusing((world) => {
+const abstraction = (world: World) => {
   const { clients } = world.protocol;
   const ofEach = <T>(value: (node: NodeId) => T) =>
     new Map(clients.map((node) => [node, value(node)]));
@@ -34,7 +33,7 @@ const abstraction = reusing((world) => {
     seen: ofEach((node) => namesIn(deliveredTo(world, node))),
     delivered: ofEach((node) => deliveredTo(world, node)),
   };
-});
+};
 
 const variables = ['epoch', 'last', 'sent', 'kept', 'seen', 'delivered'] as const;
 const shared = { Send: ['p', 'q', 't'], Forget: ['m'], Restart: ['p'] } as const;

@@ -11,7 +11,6 @@ import {
 } from 'lockstep/model';
 import type { Tagged } from '../../impl/link-abstractions/authenticated-link.ts';
 import { cached } from '../lib/cached.ts';
-import { reusing } from '../lib/reusing.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { genuineIn, hasAttacker } from './attacker.ts';
 import { deliveredTo, newlyAcked, newlyDelivered, unackedAt } from './mapping.ts';
@@ -41,11 +40,11 @@ function lost({ before, after }: MappingContext): readonly Action[] {
 }
 
 export const stubbornMapping = spec.mapping({
-  abstraction: reusing((world) => ({
+  abstraction: (world) => ({
     kept: textsOf(world.protocol.clients.flatMap((node) => unackedAt(world, node))),
     wire: wireOf(world),
     received: textsOf(world.protocol.clients.flatMap((node) => deliveredTo(world, node))),
-  })),
+  }),
   actions: {
     call: (step) => sent(step, 'Data').map(({ text }): Action => ['Send', text]),
     timer: (step) => sent(step, 'Data').map(({ text }): Action => ['Retransmit', text]),

@@ -14,7 +14,6 @@ import type { Message, MessageOf, Row, StoreRecord } from '../../impl/live-migra
 import { type Phase, rulesOf } from '../../impl/live-migration/phase.ts';
 import { keyName, keyOf } from '../../impl/range-partitioning/message.ts';
 import { cached } from '../lib/cached.ts';
-import { reusing } from '../lib/reusing.ts';
 import { firstOf, planOf, recordsOf, sent, storeOf } from './projection.ts';
 import { fixedKeys, keysOf } from './settings.ts';
 
@@ -41,7 +40,7 @@ type Batch = MessageOf<'Rows' | 'Fingerprints'>;
 const stores = ['x', 'y'];
 
 export const mapping = spec.mapping({
-  abstraction: reusing((world) => {
+  abstraction: (world) => {
     const plan = planOf(world);
     const [x, y] = [storeOf(world, 'x'), storeOf(world, 'y')];
     const { name } = plan.at(-1) as Phase;
@@ -69,7 +68,7 @@ export const mapping = spec.mapping({
         keys.filter((key) => pieceOf(keyName(key)) < y.copied).map((key) => specKey(world, key)),
       ),
     };
-  }),
+  },
 
   actions: {
     deliver: actionsOf,

@@ -9,7 +9,6 @@ import {
 import type { Command } from '../../impl/range-partitioning/map-service.ts';
 import { keyName, type Message, type ServerRecord } from '../../impl/range-partitioning/message.ts';
 import { versionOf } from '../../impl/range-partitioning/shards.ts';
-import { reusing } from '../lib/reusing.ts';
 import {
   copyIn,
   epochAt,
@@ -46,7 +45,7 @@ type Action = ActionOf<typeof spec>;
 type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
-  abstraction: reusing((world) => {
+  abstraction: (world) => {
     const versions = versionsOf(world);
     const servers = serversOf(world).map((name) => [name, serverOf(world, name)] as const);
     const fenced = serversOf(world).flatMap((name) =>
@@ -63,7 +62,7 @@ export const mapping = spec.mapping({
       copies: new Set(sent(world, 'Copy').flatMap((message) => copyIn(versions, message))),
       asked: new Set([1, ...asked.flatMap(({ epoch }) => epochAt(versions, epoch))]),
     };
-  }),
+  },
 
   actions: {
     deliver: actionsOf,

@@ -10,7 +10,6 @@ import {
   type Row,
   type Scan,
 } from '../../impl/range-partitioning/message.ts';
-import { reusing } from '../lib/reusing.ts';
 import { sent, serverOf, serversOf } from './projection.ts';
 import { keysOf } from './settings.ts';
 
@@ -80,7 +79,7 @@ function stateOfScan(world: World, client: string): object {
 }
 
 export const scanMapping = spec.mapping({
-  abstraction: reusing((world) => {
+  abstraction: (world) => {
     const { clients } = world.protocol;
     const all = sent(world, 'Page');
     const pagesFor = (client: string): ReadonlySet<object> =>
@@ -90,7 +89,7 @@ export const scanMapping = spec.mapping({
       scan: new Map(clients.map((client) => [client, stateOfScan(world, client)])),
       pages: new Map(clients.map((client) => [client, pagesFor(client)])),
     };
-  }),
+  },
   actions: {
     call: actionsOf,
     deliver: actionsOf,

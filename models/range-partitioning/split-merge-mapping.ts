@@ -12,7 +12,6 @@ import { keyName, type ServerRecord } from '../../impl/range-partitioning/messag
 import { type Range, rangeOf, type ShardMap } from '../../impl/range-partitioning/shard-map.ts';
 import { versionOf } from '../../impl/range-partitioning/shards.ts';
 import { cached } from '../lib/cached.ts';
-import { reusing } from '../lib/reusing.ts';
 import { mapsOf, recordsOf, serverOf, serversOf, service } from './projection.ts';
 
 const spec = defineSignature({
@@ -79,7 +78,7 @@ export function splitMergeMapping(keysOf: (world: World) => Keys, loaded: Keys =
   const rule = (context: MappingContext): readonly Action[] =>
     actionsOf(context, keysOf(context.after));
   return spec.mapping({
-    abstraction: reusing((world) => {
+    abstraction: (world) => {
       const [keys, maps, names] = [keysOf(world), mapsOf(world), serversOf(world)];
       const disks = names.map((name) => recordsOf<ServerRecord>(world, name));
       const numbers = (some: Keys): ReadonlySet<number> =>
@@ -96,7 +95,7 @@ export function splitMergeMapping(keysOf: (world: World) => Keys, loaded: Keys =
         has: new Map(names.map((name) => [name, numbers(keysAt(world, name, keys))])),
         written: numbers(keys.filter(isWritten)),
       };
-    }),
+    },
     actions: { deliver: rule, timer: rule, input: rule, crash: stutter },
   });
 }

@@ -12,7 +12,6 @@ import {
 } from 'lockstep/model';
 import type { ServerMessage } from '../../impl/raft/message.ts';
 import type { Message } from '../../impl/read-consistency/message.ts';
-import { reusing } from '../lib/reusing.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { byReplica, marginOf, replayedOptions, replicasOf } from './scopes.ts';
 import { settings } from './settings.ts';
@@ -58,7 +57,7 @@ const noBound = { request: 0, revision: 0, left: 0 };
 
 export const clocksMapping = spec.mapping({
   hidden: ['promised', 'leaseLag', 'boundLag', 'ended'],
-  abstraction: reusing((world) => {
+  abstraction: (world) => {
     const { votes, replies } = trafficOf(world);
     return {
       voted: byReplica(world, (node) => votes.get(node) ?? 1),
@@ -67,7 +66,7 @@ export const clocksMapping = spec.mapping({
       bound: byReplica(world, (node) => boundAt(world, node) ?? noBound),
       replies: (replies.lease ?? 0) + (replies.bounded ?? 0),
     };
-  }),
+  },
   actions: {
     ...unseenEvents,
     deliver: actionsOf,

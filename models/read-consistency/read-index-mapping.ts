@@ -8,7 +8,6 @@ import {
 } from 'lockstep/model';
 import { replicaOf } from '../../impl/raft/embedded-server.ts';
 import { revisionOf } from '../../impl/read-consistency/store.ts';
-import { reusing } from '../lib/reusing.ts';
 import { byReplica } from './scopes.ts';
 import {
   newMessages,
@@ -48,7 +47,7 @@ type Action = ActionOf<typeof spec>;
 
 export const readIndexMapping = spec.mapping({
   hidden: ['elected', 'known', 'reads'],
-  abstraction: reusing((world) => {
+  abstraction: (world) => {
     const { terms, rounds, replies } = trafficOf(world);
     return {
       term: byReplica(world, (node) => terms.get(node) ?? 1),
@@ -61,7 +60,7 @@ export const readIndexMapping = spec.mapping({
       }),
       replies: replies.strong ?? 0,
     };
-  }),
+  },
   actions: {
     ...unseenEvents,
     deliver: actionsOf,

@@ -16,7 +16,6 @@ import { type Host, keyOf } from '../../impl/tcp/host.ts';
 import type { Segment } from '../../impl/tcp/segment.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 import { cached } from '../lib/cached.ts';
-import { reusing } from '../lib/reusing.ts';
 import { gap, isRto, sizeOf } from './steps.ts';
 
 const spec = defineSignature({
@@ -67,7 +66,7 @@ interface Ack {
 const streamIn = cached(abstractStream);
 
 export const mapping = spec.mapping({
-  abstraction: reusing(streamIn),
+  abstraction: streamIn,
   actions: {
     call: stepped,
     deliver: stepped,

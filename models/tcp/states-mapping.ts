@@ -7,7 +7,6 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Operation } from '../../impl/tcp/user.ts';
-import { reusing } from '../lib/reusing.ts';
 import { arrivedIn, classify, find, nameIn } from './steps.ts';
 import { endpointsIn, hostOf, idOf } from './workload.ts';
 
@@ -26,7 +25,7 @@ const spec = defineSignature({
 type Mapped = MappedOf<typeof spec>;
 
 export const statesMapping = spec.mapping({
-  abstraction: reusing((world) => ({ tcb: blocksIn(world) })),
+  abstraction: (world) => ({ tcb: blocksIn(world) }),
   actions: {
     call: stepped,
     deliver: stepped,

@@ -1,6 +1,6 @@
 /**
  * Translates an event to the spec actions that the mapping names, with their arguments as TLA+ values. A rule is a
- * function, so action names and arities are checked against the spec on first use. Steps are checked in session.ts.
+ * function, so action names and arities are checked against the spec when it runs. Steps are checked in session.ts.
  */
 import type { Applied } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
@@ -59,14 +59,21 @@ function callMapping<T>(what: string, compute: () => T, Wrapper = MappingError):
   try {
     return compute();
   } catch (error) {
-    if (!(error instanceof Error) || error instanceof InvalidModelError) throw error;
-    const [place] = placesIn(error);
-    // A place in the bundled program would mean nothing to the reader.
-    const where = place === undefined || place.includes('/lockstep.cjs:') ? '' : ` at ${place}`;
-    throw new Wrapper(`${what} threw ${error.name}${where}: ${error.message}`, {
-      cause: error,
-    });
+    throw wrapped(error, what, Wrapper);
   }
+}
+
+/** What `callModel` throws for this error. For loops over every step, which should not build `what` each time. */
+export function wrapped(
+  error: unknown,
+  what: string,
+  Wrapper: typeof MappingError = ModelError,
+): unknown {
+  if (!(error instanceof Error) || error instanceof InvalidModelError) return error;
+  const [place] = placesIn(error);
+  // A place in the bundled program would mean nothing to the reader.
+  const where = place === undefined || place.includes('/lockstep.cjs:') ? '' : ` at ${place}`;
+  return new Wrapper(`${what} threw ${error.name}${where}: ${error.message}`, { cause: error });
 }
 
 /** `Prepare(rm1)`, as TLA+ writes it. */
@@ -95,7 +102,6 @@ export interface Dictionary {
 }
 
 export function dictionaryOf(spec: Spec, mapping: Mapping): Dictionary {
-  const checked = new Set<string>();
   const actionsOf = (step: Applied): readonly NamedAction[] => {
     const { event, before, after, node, effects } = step;
     const rule = mapping.actions[event.type];
@@ -109,7 +115,7 @@ export function dictionaryOf(spec: Spec, mapping: Mapping): Dictionary {
     const mapped = callMapping(ruleOf(mapping, event), () =>
       (rule as (context: MappingContext) => Mapped)({ event, before, after, node, effects }),
     );
-    return listOf(mapped).map((action) => toNamed(spec, mapping, event, action, checked));
+    return listOf(mapped).map((action) => toNamed(spec, mapping, event, action));
   };
   return {
     actionsOf,
@@ -132,13 +138,8 @@ function toNamed(
   mapping: Mapping,
   event: Event,
   [name, ...plain]: SpecAction,
-  checked: Set<string>,
 ): NamedAction {
-  const signature = `${name}/${plain.length}`;
-  if (!checked.has(signature)) {
-    checkSignature(spec, mapping, event, name, plain.length);
-    checked.add(signature);
-  }
+  checkSignature(spec, mapping, event, name, plain.length);
   const open = plain.map((argument, index) => {
     if (argument === inferred) return undefined;
     try {

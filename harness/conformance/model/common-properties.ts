@@ -25,7 +25,8 @@ export function durableBeforeSent<State>(appliesTo: Filter<State> = () => true):
 
 /** The first word of a timer's name. Any others are its subject: `retry s1`. */
 export function timerKind(timer: string): string {
-  return timer.split(' ', 1)[0] as string;
+  const end = timer.indexOf(' ');
+  return end < 0 ? timer : timer.slice(0, end);
 }
 
 /**

@@ -34,6 +34,7 @@ export interface LoadOptions {
 /** Compiled texts and the host's modules are cached between loads. Evaluated modules never are. */
 export function createModuleGraph(host: ModuleHost, compiles: Transpile = transpile): ModuleGraph {
   const compiled = new Map<string, string>();
+  const bodies: Bodies = new Map();
   const shared = new Map<string, object>();
   const targets = new Map<string, string>();
   const targetOf: TargetOf = (from, specifier) => {
@@ -72,16 +73,21 @@ export function createModuleGraph(host: ModuleHost, compiles: Transpile = transp
       // A patch of a file that the model never loads would be a mutant that changes nothing.
       const unused = [...patched.keys()].find((path) => !sources.has(path));
       if (unused !== undefined) throw new PatchError(`${file} does not import ${unused}`);
-      return evaluator(sources, shared, targetOf, options)(file);
+      return evaluator({ sources, bodies }, shared, targetOf, options)(file);
     },
   };
 }
 
 type Exports = Record<string, unknown>;
+/** The last function of each file. Calling the same one again keeps the code that V8 has optimised. */
+type Bodies = Map<
+  string,
+  { readonly code: string; readonly body: ReturnType<FunctionConstructor> }
+>;
 type TargetOf = (from: string, specifier: string) => string;
 
 function evaluator(
-  sources: ReadonlyMap<string, string>,
+  { sources, bodies }: { readonly sources: ReadonlyMap<string, string>; readonly bodies: Bodies },
   shared: ReadonlyMap<string, object>,
   targetOf: TargetOf,
   { step = () => {} }: LoadOptions,
@@ -97,15 +103,21 @@ function evaluator(
       const target = targetOf(file, specifier);
       return shared.get(target) ?? evaluate(target);
     };
+    const code = sources.get(file) as string;
+    const last = bodies.get(file);
     // The texts are the repository's own code, as trusted as the import statement that it replaces.
-    const body = new Function(
-      'exports',
-      'module',
-      'require',
-      stepName,
-      // In a scope of its own, the code may declare the name `module`.
-      `(() => {${sources.get(file)}\n})();\n//# sourceURL=mutant/${file}`,
-    );
+    const body =
+      last?.code === code
+        ? last.body
+        : new Function(
+            'exports',
+            'module',
+            'require',
+            stepName,
+            // In a scope of its own, the code may declare the name `module`.
+            `(() => {${code}\n})();\n//# sourceURL=mutant/${file}`,
+          );
+    bodies.set(file, { code, body });
     body(module.exports, module, require, step);
     module.done = true;
     return module.exports;

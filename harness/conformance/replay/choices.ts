@@ -3,9 +3,15 @@
  * weight (event-weights.ts) times novelty: a step unlike any taken so far is hundreds of times as likely as a common
  * one. Zero selects the simplest event, the delivery of the oldest message.
  */
-import type { Effect, Envelope } from '../../../impl/protocol.ts';
+import type { Effect, Envelope, NodeId } from '../../../impl/protocol.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
-import { crashCount, crashPointsOf, nodeOfStep } from '../../simulation/enabled.ts';
+import {
+  crashCount,
+  crashPlacesOf,
+  interrupted,
+  mayBeInterrupted,
+  nodeOfStep,
+} from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
 import type { World } from '../../simulation/world.ts';
@@ -58,7 +64,8 @@ export function* chosenEvents(
     const { world } = run;
     const chosen = chooser.choose(world, index);
     if (chosen === undefined) return;
-    yield chosen.event;
+    const { event, crashAfter } = chosen;
+    yield crashAfter === undefined ? event : interrupted(event, crashAfter);
     chooser.note(chosen, world, run.world);
   }
 }
@@ -81,6 +88,7 @@ export function* chosenSteps(
 
 interface Candidate {
   readonly event: Event;
+  readonly crashAfter: number | undefined;
   readonly preview: Preview;
   /** The features of the step itself, and those of its context. */
   readonly features: readonly Feature[];
@@ -91,7 +99,11 @@ interface Candidate {
 /** Chooses the events of one history. */
 class Chooser {
   readonly #scope: Scope;
+  /** The scope without interrupted steps, which are derived from the previews. */
+  readonly #wholeSteps: Scope;
   readonly #plan: Plan;
+  /** The weights while a crash would come early, and once it is due. */
+  readonly #weights: Readonly<Record<'early' | 'due', Weights>>;
   readonly #coverage: Coverage;
   readonly #delays: MessageDelays;
   readonly #schedule: ClockSchedule;
@@ -103,7 +115,12 @@ class Chooser {
 
   constructor(scope: Scope, plan: Plan, coverage: Coverage) {
     this.#scope = { ...scope, faults: plan.faults };
+    const faults = plan.faults.filter((fault) => fault !== 'crash in the middle of a step');
+    this.#wholeSteps = { ...scope, faults };
     this.#plan = plan;
+    const { crash, cut } = plan.weights;
+    const early = { crash: crash * earlyCrashWeight, cut: cut * earlyCrashWeight };
+    this.#weights = { early: { ...plan.weights, ...early }, due: { ...plan.weights } };
     this.#coverage = coverage;
     this.#delays = new MessageDelays(plan.late);
     this.#schedule = new ClockSchedule(this.#scope, plan);
@@ -161,14 +178,15 @@ class Chooser {
   }
 
   #candidates(world: World, index: number): readonly Candidate[] {
-    const { weights, choices } = this.#plan;
+    const { choices } = this.#plan;
     // The crash budget is small. If early steps used it up, none would be left for states that take long to reach.
     const isDue =
       (index + 1) / choices.length >= (crashCount(world) + 1) / (this.#scope.crashesMax + 1);
-    const pace = isDue ? 1 : earlyCrashWeight;
-    const weighted = this.#weighted(world, { ...weights, crash: weights.crash * pace });
+    const weights = isDue ? this.#weights.due : this.#weights.early;
+    const weighted = this.#weighted(world, weights);
     const open = Math.min(3, openOperations(world).length);
     const candidates: Candidate[] = [];
+    const interruptible = new Map<NodeId, boolean>();
     for (const { event, weight } of weighted) {
       const preview = this.#lookahead.previewOf(world, event);
       const { shape, features, effects, outcome } = preview;
@@ -179,18 +197,30 @@ class Chooser {
           : 1;
       const base =
         (weight * (outcome === 'idle' && world.clock === undefined ? idleWeight : 1)) / decay;
-      const context = this.#contextFeatures(world, event, { shape, open });
+      const node = outcome === 'fault' ? undefined : nodeOfStep(event);
+      const context = this.#contextFeatures(world, event, { node, shape, open });
       const rarity = this.#coverage.rarity(features) + this.#coverage.rarity(context);
-      candidates.push({ event, preview, features, context, weight: base * novelty(rarity) });
-      const cuts = crashPointsOf(world, event, this.#scope, effects);
-      for (const [place, cut] of cuts.entries()) {
+      candidates.push({
+        event,
+        crashAfter: undefined,
+        preview,
+        features,
+        context,
+        weight: base * novelty(rarity),
+      });
+      if (node === undefined || effects.length === 0) continue;
+      if (!interruptible.has(node))
+        interruptible.set(node, mayBeInterrupted(world, this.#scope, node));
+      const cuts = interruptible.get(node) ? crashPlacesOf(world, event, effects) : [];
+      for (let place = 0; place < cuts.length; place++) {
+        const cut = cuts[place] as number;
         const features = [mix(shape, -1 - Math.min(place, 4))];
         const rarity = this.#coverage.rarity(features);
-        const byChance = ((weights.cut * pace) / cuts.length) * novelty(rarity);
+        const byChance = (weights.cut / cuts.length) * novelty(rarity);
         const weight =
           base *
           (byChance + (rarity > rarityMin && isBetweenEffects(effects, cut) ? 2 * rarity : 0));
-        candidates.push({ event: cut, preview, features, context: [], weight });
+        candidates.push({ event, crashAfter: cut, preview, features, context: [], weight });
       }
     }
     return candidates;
@@ -200,11 +230,15 @@ class Chooser {
     const isIdle = (event: Event): boolean => this.#isIdle(world, event);
     if (world.clock === undefined) {
       const isLate = (message: Envelope): boolean => this.#delays.isLate(message);
-      return weightedEvents(this.#scope, world, { weights, isLate, isIdle });
+      return weightedEvents(this.#wholeSteps, world, { weights, isLate, isIdle });
     }
     // Everything that is due happens in this tick, so the weights only order it and set the rate of faults.
     const even = { ...weights, workload: 1, timer: 1, earlyTimer: 1, heal: 1 };
-    const all = weightedEvents(this.#scope, world, { weights: even, isLate: () => false, isIdle });
+    const all = weightedEvents(this.#wholeSteps, world, {
+      weights: even,
+      isLate: () => false,
+      isIdle,
+    });
     const isUseless = (event: Event): boolean =>
       (event.type === 'call' || event.type === 'input') && isIdle(event);
     const due = all.filter(({ event }) => this.#schedule.isDue(world, event) && !isUseless(event));
@@ -219,9 +253,9 @@ class Chooser {
   #contextFeatures(
     world: World,
     event: Event,
-    { shape, open }: { shape: Feature; open: number },
+    { node, shape, open }: { node: NodeId | undefined; shape: Feature; open: number },
   ): readonly Feature[] {
-    const crashes = world.nodes.get(nodeOfStep(event) ?? '')?.crashes ?? 0;
+    const crashes = node === undefined ? 0 : (world.nodes.get(node)?.crashes ?? 0);
     const features = [mix(shape, 10 + open), mix(shape, 20 + Math.min(1, crashes))];
     if (event.type === 'deliver')
       features.push(mix(shape, 30 + this.#delays.flagsOf(event.message)));
@@ -237,8 +271,7 @@ function novelty(rarity: number): number {
  * Whether the crash point lies between two effects, at least one of them on disk. Only there does a wrong order of
  * effects show.
  */
-function isBetweenEffects(effects: readonly Effect[], cut: Event): boolean {
-  const place = 'crashAfter' in cut ? (cut.crashAfter ?? 0) : 0;
+function isBetweenEffects(effects: readonly Effect[], place: number): boolean {
   const isSent = (effect?: Effect): boolean =>
     effect?.kind === 'send' || effect?.kind === 'complete';
   const before = effects

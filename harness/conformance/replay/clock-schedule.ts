@@ -4,11 +4,13 @@
  * (choices.ts) orders the events of one tick. Durations are scaled to one of the protocol's own timeouts, because only
  * relative to a timeout is a load heavy or a message late.
  */
+
 import type { NodeId } from '../../../impl/protocol.ts';
 import { timeLimit, trueTime } from '../../simulation/clock.ts';
 import { enabledEvents } from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
 import type { World } from '../../simulation/world.ts';
+import { timerKind } from '../model/common-properties.ts';
 import type { Scope } from '../model/model.ts';
 import { clockFaults, extremeRates, startClock } from '../model/timed/clock-scope.ts';
 import { type CopyTimes, copyTimes } from '../run/copy-times.ts';
@@ -115,8 +117,7 @@ export class ClockSchedule {
   }
 
   #noteTimeout(timer: string, ticks: number): void {
-    // In the name of a timer, the text after a space is an argument.
-    const [kind = ''] = timer.split(' ', 1);
+    const kind = timerKind(timer);
     if (ticks > 0) this.#timeouts.set(kind, Math.min(ticks, this.#timeouts.get(kind) ?? ticks));
   }
 

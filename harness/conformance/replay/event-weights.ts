@@ -30,16 +30,15 @@ export interface Conditions {
 const lateWeight = 0.02;
 const rareWeight = 0.015;
 
-/** Deliveries come first, oldest first. Interrupted steps are not included. */
+/** Deliveries come first, oldest first. The scope must not have interrupted steps. */
 export function weightedEvents(
   scope: Scope,
   world: World,
   conditions: Conditions,
 ): readonly WeightedEvent[] {
   const { weights, isLate, isIdle } = conditions;
-  const faults = scope.faults.filter((fault) => fault !== 'crash in the middle of a step');
   const groups = new Map<Group, Event[]>();
-  for (const event of enabledEvents(world, { ...scope, faults })) {
+  for (const event of enabledEvents(world, scope)) {
     const group = groupOf(scope, world, event);
     const events = groups.get(group);
     if (events === undefined) groups.set(group, [event]);
@@ -73,7 +72,8 @@ export function weightedEvents(
     crash: weights.crash,
     loseDisk: weights.crash,
   };
-  for (const [group, weight] of Object.entries(ofGroups)) distribute(of(group as Group), weight);
+  let group: keyof typeof ofGroups;
+  for (group in ofGroups) distribute(of(group), ofGroups[group]);
   // Prefer partitions that block a message in flight.
   const busy = of('partition').filter((event) => blocksDelivery(event, deliveries));
   distribute(busy, weights.partition);
@@ -101,9 +101,12 @@ function blocksDelivery(event: Event, deliveries: readonly Delivery[]): boolean 
   );
 }
 
+const none: ReadonlySet<Delivery> = new Set();
+
 // Deliveries are ordered oldest first, so any but the first on a link overtakes another. Clients wait for replies, so a
 // link rarely carries two messages. Without its own weight, reordering would hardly ever be effective.
 function overtaking(deliveries: readonly Delivery[]): ReadonlySet<Delivery> {
+  if (deliveries.length < 2) return none;
   const links = new Set<string>();
   const overtakers = new Set<Delivery>();
   for (const event of deliveries) {

@@ -3,9 +3,11 @@
  * feature is a hash. Node names, digits in names and magnitudes are ignored, so the same situation at another node or
  * in a later term has the same features. Features only steer the random choice, so a collision cannot change a verdict.
  */
+
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
 import type { Answer } from '../../simulation/step.ts';
+import { timerKind } from '../model/common-properties.ts';
 
 export type Feature = number;
 type Nodes = ReadonlyMap<NodeId, unknown>;
@@ -36,7 +38,8 @@ function isObject(value: unknown): value is object {
 
 /** The message, operation or input that an event carries. */
 export function contentOf(event: Event): unknown {
-  if ('message' in event) return event.message;
+  if (event.type === 'deliver' || event.type === 'drop' || event.type === 'duplicate')
+    return event.message;
   if (event.type === 'call') return event.operation;
   return event.type === 'input' ? event.input : undefined;
 }
@@ -44,8 +47,7 @@ export function contentOf(event: Event): unknown {
 /** The kind of an event: `deliver Vote`, `timer election`, a crash that tears a write. */
 export function kindOf(event: Event): Feature {
   const type = word(event.type);
-  // In the name of a timer, the text after a space is an argument.
-  if (event.type === 'timer') return mix(type, word(event.timer.split(' ', 1).join()));
+  if (event.type === 'timer') return mix(type, word(timerKind(event.timer)));
   if (event.type === 'sync') return mix(mix(type, word(event.tag)), word(event.outcome ?? ''));
   if (event.type !== 'crash' || event.kept === undefined)
     return mix(type, typeOf(contentOf(event)));
@@ -97,7 +99,7 @@ export function numbersOf(whole: unknown, nodes: Nodes): readonly NumberField[] 
         visit(item, inner, name, depth + 1);
       }
     } else {
-      for (const key of Object.keys(value)) {
+      for (const key in value) {
         const item = (value as Fields)[key];
         if (typeof item !== 'number' && !isObject(item)) continue;
         if (nodes.has(key)) visit(item, inner, name, depth + 1);
@@ -139,10 +141,11 @@ export function changesOf(before: unknown, after: unknown, nodes: Nodes): Featur
       for (const [key, item] of is) if (was.has(key)) visit(was.get(key), item, inner, depth + 1);
     } else if (Array.isArray(is) && Array.isArray(was)) {
       if (is.length !== was.length) return;
-      for (const [index, item] of is.entries()) visit(was[index], item, inner, depth + 1);
+      for (let at = 0; at < is.length; at++) visit(was[at], is[at], inner, depth + 1);
     } else {
-      for (const key of Object.keys(is)) {
-        const [old, now] = [(was as Fields)[key], (is as Fields)[key]];
+      for (const key in is) {
+        const old = (was as Fields)[key];
+        const now = (is as Fields)[key];
         if (old !== now) visit(old, now, nodes.has(key) ? inner : mix(path, word(key)), depth + 1);
       }
     }

@@ -1,8 +1,10 @@
 /** Plays one random history as a checked run. */
 
 import type { Event } from '../../simulation/event.ts';
+import { lenient } from '../../simulation/world.ts';
 import type { Session } from '../mapping/session.ts';
-import { type Checks, type Run, startRun } from '../run/run.ts';
+import { type Checks, type Run, startRun, unchecked } from '../run/run.ts';
+import type { Stage } from '../run/stage.ts';
 import { chosenEvents } from './choices.ts';
 import type { Coverage } from './coverage.ts';
 import type { Plan } from './plan.ts';
@@ -29,4 +31,10 @@ export function play(
     if (!run.take(event)) refused.push(event);
   }
   return { ...run.finish(settles), refused };
+}
+
+/** Passes over a history. It only adds to the coverage, on which the later histories depend. */
+export function skip({ session, checks }: Stage, history: Parameters<typeof play>[2]): void {
+  const none = { ...unchecked(checks), condition: undefined };
+  play({ ...session, initial: lenient(session.initial) }, none, history, false);
 }

@@ -6,7 +6,7 @@ import { filesOf } from '../../simulation/disk.ts';
 import type { World } from '../../simulation/world.ts';
 import { dataDifferences } from '../lib/data-difference.ts';
 import { cut } from '../lib/text.ts';
-import { callModel } from '../mapping/dictionary.ts';
+import { callModel, wrapped } from '../mapping/dictionary.ts';
 import { type Finding, violatedProperty } from '../mapping/finding.ts';
 import { failureOf, problemOf } from '../model/check-results.ts';
 import { type CompactionRule, compactionProblem } from '../model/compaction.ts';
@@ -63,21 +63,23 @@ function checkOwnStep(
     after: is.state,
     world: after,
   };
-  const found = firstOf(model.stepProperties ?? [], (property) =>
-    callModel(`the step property '${property.name}'`, () => {
-      const { name, appliesTo, holds } = property;
-      if (!appliesTo(step)) return undefined;
+  for (const property of model.stepProperties ?? []) {
+    const { name, appliesTo, holds } = property;
+    try {
+      if (!appliesTo(step)) continue;
       onApplied?.(property);
       forgetComparison();
       const result = holds(step);
-      if (failureOf(result, name) === undefined) return undefined;
+      if (failureOf(result, name) === undefined) continue;
       const why = typeof result === 'string' && result !== '' ? `: ${result}` : '';
       const compared = comparisonLines();
       const details = compared.length > 0 || why !== '' ? compared : changeLines(step);
       return violatedProperty(name, `a step of ${node} violates '${name}'${why}`, details);
-    }),
-  );
-  return found ?? checkState(model, after, node, onApplied);
+    } catch (error) {
+      throw wrapped(error, `the step property '${name}'`);
+    }
+  }
+  return checkState(model, after, node, onApplied);
 }
 
 const changesMax = 4;
@@ -105,25 +107,26 @@ function checkState(
 ): Finding | undefined {
   const isCluster = node === undefined;
   if (!isCluster && world.nodes.get(node)?.up !== true) return undefined;
-  const [state, subject] = isCluster
-    ? [world, 'the cluster']
-    : [world.nodes.get(node)?.state, node];
-  const own = invariants.filter(({ ofCluster = false }) => ofCluster === isCluster);
-  return firstOf(own, (property) =>
-    callModel(`the invariant '${property.name}'`, () => {
-      const { name, appliesTo, violation } = property;
-      if (appliesTo?.(state, subject) === false) return undefined;
+  const state = isCluster ? world : world.nodes.get(node)?.state;
+  const subject = node ?? 'the cluster';
+  for (const property of invariants) {
+    const { name, appliesTo, violation, ofCluster = false } = property;
+    try {
+      if (ofCluster !== isCluster || appliesTo?.(state, subject) === false) continue;
       onApplied?.(property);
       forgetComparison();
       const problem = problemOf(violation(state, subject), name);
-      if (problem === undefined) return undefined;
+      if (problem === undefined) continue;
       return violatedProperty(
         name,
         `the state of ${subject} violates '${name}': ${problem}`,
         comparisonLines(),
       );
-    }),
-  );
+    } catch (error) {
+      throw wrapped(error, `the invariant '${name}'`);
+    }
+  }
+  return undefined;
 }
 
 /** Checks the compaction of these nodes' records. Throws ModelError if the model's normaliser throws. */

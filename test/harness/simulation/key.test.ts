@@ -190,7 +190,7 @@ describe('worldKey', () => {
     ];
     const worlds = histories.map((history) => ({ ...world, history }));
     expect(new Set(worlds.map(worldKey)).size).toBe(histories.length);
-    expect(new Set(worlds.map(number)).size).toBe(histories.length);
+    expect(new Set(worlds.map((each) => number(each))).size).toBe(histories.length);
     const later = { ...world, history: [{ ...called, invoke: 7 }] };
     expect(worldKey(later)).toBe(worldKey({ ...world, history: [called] }));
     expect(number(later)).toBe(number({ ...world, history: [called] }));

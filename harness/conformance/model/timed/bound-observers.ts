@@ -19,7 +19,7 @@ interface Obligation {
 
 function listOf(keys: Keys): readonly string[] {
   if (keys === undefined || typeof keys === 'boolean') return keys === true ? [''] : [];
-  return typeof keys === 'object' ? Array.from(synchronous(keys, 'timed'), String) : [String(keys)];
+  return typeof keys === 'object' ? [...synchronous(keys, 'timed')].map(String) : [String(keys)];
 }
 
 abstract class BoundObserver<State, Rule extends BoundRule<State>> implements TimedObserver {

@@ -1,6 +1,6 @@
 /** The part of a model that describes its histories on a clock. */
-import { applyClockEvent } from '../../../simulation/clock-events.ts';
-import { type ClockEvent, type Event, eventTypes } from '../../../simulation/event.ts';
+import { type ClockFault, disturbedClock } from '../../../simulation/clock-events.ts';
+import { type Event, eventTypes } from '../../../simulation/event.ts';
 import type { Fault } from '../../../simulation/fault.ts';
 import type { World, WorldOptions } from '../../../simulation/world.ts';
 
@@ -69,9 +69,9 @@ export function clockFaults(
   world: World,
   { faults, clock }: ScopeWithClock,
   roll: () => number,
-): readonly (readonly ClockEvent[])[] {
+): readonly (readonly ClockFault[])[] {
   const { drift, jump, pause } = clock ?? {};
-  const kinds: ((node: string) => readonly ClockEvent[])[] = [];
+  const kinds: ((node: string) => readonly ClockFault[])[] = [];
   if (drift !== undefined && faults.includes('clock drift'))
     kinds.push((node) => extremeRates(drift).map((rate) => ({ type: 'drift', node, rate })));
   if (jump !== undefined && faults.includes('clock jump'))
@@ -80,11 +80,11 @@ export function clockFaults(
     const durations = [pause, Math.ceil(pause * roll())];
     kinds.push((node) => durations.map((ticks) => ({ type: 'pause', node, ticks })));
   }
-  return kinds.map((eventsOf) =>
-    [...world.nodes.keys()]
-      .flatMap(eventsOf)
-      .filter((event) => applyClockEvent(world, event) !== undefined),
-  );
+  return kinds.map((eventsOf) => {
+    const events: ClockFault[] = [];
+    for (const node of world.nodes.keys()) events.push(...eventsOf(node));
+    return events.filter((event) => disturbedClock(world, event) !== undefined);
+  });
 }
 
 /** False for a fault of a clock that exceeds the bounds. Generated and shrunk lists have none, but a stored one may. */

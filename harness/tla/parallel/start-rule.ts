@@ -17,8 +17,8 @@ const breakEvenMilliseconds = 2000;
  * usually not reached its middle.
  */
 const growthMin = 1.15;
-/** From here on, a start that does not pay costs less than a tenth of the time. */
-const latestMilliseconds = 8000;
+/** From here on, a start that does not pay costs at most an eighth of the time. */
+const latestMilliseconds = 4000;
 
 /** Returns a function that takes the elapsed time and the time per item, and tells whether to start now. */
 export function createStartRule(

@@ -13,9 +13,9 @@ function startOf(known: number, growth: number): number | undefined {
 test.each([
   ['a long queue starts them at once', 10_000, 0, 500],
   ['a growing queue starts them after two seconds', 1, 1.25, 2000],
-  ['a steady queue starts them after eight seconds', 1, 1, 8000],
+  ['a steady queue starts them after four seconds', 1, 1, 4000],
   ['a queue that ends within two seconds never starts them', 2400, 0, undefined],
-  ['a shrinking queue that ends within eight seconds never starts them', 900, 0.75, undefined],
+  ['a shrinking queue that ends within four seconds never starts them', 900, 0.75, undefined],
 ])('%s', (_, known, growth, expected) => {
   expect(startOf(known, growth)).toBe(expected);
 });

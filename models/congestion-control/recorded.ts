@@ -16,13 +16,13 @@ export const recorded = {
     "messagesPerTickInOutage": 0.08,
   },
   mutants: {
-    "a partial ACK ends fast recovery": 3,
+    "a partial ACK ends fast recovery": 4,
     "the retransmission timer is not restarted after a timeout": 4,
     "a timeout does not reduce the window": 1,
     "the window grows while the sender is application-limited": 2,
     "duplicate ACKs grow the window": 1,
     "CUBIC forgets the window of the last loss": 8,
-    "retransmissions after a timeout give RTT samples": 3,
-    "a full queue always drops the arriving packet": 46,
+    "retransmissions after a timeout give RTT samples": 2,
+    "a full queue always drops the arriving packet": 50,
   },
 };

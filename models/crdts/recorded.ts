@@ -27,12 +27,12 @@ export const recorded = {
   },
   mutants: {
     "a counter is one number, and the larger one wins": 1,
-    "a replica confuses removed with never seen": 6,
+    "a replica confuses removed with never seen": 11,
     "a replica keeps its old incarnation after a restore from an old backup": 1,
     "of two writes with the same time each replica keeps its own": 9,
     "a write trusts a slow clock, and loses against what it replaces": 1,
     "a deleted letter is discarded before its deletion is stable": 1,
-    "a delta is merged before its causal dependencies": 30,
+    "a delta is merged before its causal dependencies": 23,
     "an update is confirmed before it is on the disk": 1,
   },
 };

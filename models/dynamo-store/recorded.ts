@@ -25,9 +25,9 @@ export const recorded = {
   mutants: {
     "a read returns the first answer": 1,
     "a strong read returns at once, and repairs later": 14,
-    "a hint counts for a strong write": 40,
-    "a strong write does not read first": 1,
-    "tombstones go before all replicas have seen the deletion": 4,
+    "a hint counts for a strong write": 14,
+    "a strong write does not read first": 3,
+    "tombstones go before all replicas have seen the deletion": 3,
     "of two siblings the last one by the clock is kept": 1,
     "a hint is forgotten as soon as it is sent": 3,
     "a query continues past the end of a truncated page": 36,

@@ -17,7 +17,7 @@ export const recorded = {
     "a restarted cache reuses its tokens": 18,
     "every miss gets a lease": 1,
     "a duplicated write is executed twice": 1,
-    "only the writer invalidates": 4,
+    "only the writer invalidates": 6,
     "every write restarts the timer of the daemon": 1,
     "the confirmation of an earlier write counts for the last one": 1,
   },

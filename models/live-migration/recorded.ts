@@ -21,12 +21,12 @@ export const recorded = {
   },
   mutants: {
     "instances write to both stores": 1,
-    "the backfill overwrites a newer row": "soak",
+    "the backfill overwrites a newer row": "A row is deleted while its copy is in flight, and stays deleted",
     "a deletion leaves no tombstone": "soak",
     "the cutover does not wait for the rest of the log": "soak",
     "the fence is kept in memory": 1,
-    "the new store keeps no log for a rollback": 47,
+    "the new store keeps no log for a rollback": 100,
     "request numbers are not copied": 1,
-    "the verifier compares while writes are in flight": 12,
+    "the verifier compares while writes are in flight": 11,
   },
 };

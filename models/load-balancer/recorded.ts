@@ -21,7 +21,7 @@ export const recorded = {
     "messagesPerTickAtRest": 0.32,
   },
   mutants: {
-    "there is no fail-open": 3,
+    "there is no fail-open": 29,
     "a backend is removed before all balancers know": 1,
     "a backend that fails requests is never ejected": 17,
     "a busy backend fails its health check": 1,

@@ -21,8 +21,8 @@ export const recorded = {
     "a read does not close its timestamp": 1,
     "a snapshot read ignores prepared transactions": 1,
     "reads take no locks": 1,
-    "a new leader accepts reads under its predecessor's locks": 3,
-    "a client executes a transaction again when its commit is not answered": 3,
-    "a coordinator forgets a commit at once": 19,
+    "a new leader accepts reads under its predecessor's locks": 5,
+    "a client executes a transaction again when its commit is not answered": 4,
+    "a coordinator forgets a commit at once": 17,
   },
 };

@@ -17,13 +17,13 @@ export const recorded = {
     "messagesPerTickAtRest": 0.3,
   },
   mutants: {
-    "a polling relay reads past an open transaction": 2,
+    "a polling relay reads past an open transaction": 1,
     "the shop publishes after its commit, without an outbox": 2,
     "the shop publishes inside the transaction": 1,
     "the cursor moves before the broker has the event": 1,
     "the warehouse has no deduplication": 1,
-    "the inbox accepts any later version": 125,
+    "the inbox accepts any later version": 101,
     "the inbox is purged while duplicates can still arrive": 1,
-    "an event is acknowledged before it is applied": 1,
+    "an event is acknowledged before it is applied": 9,
   },
 };

@@ -24,7 +24,7 @@ export const recorded = {
     "shedding ignores priority": 1,
     "requests are forwarded without a credit": 1,
     "the concurrency limit counts queueing time as latency": 1,
-    "the concurrency limit grows while it is unused": 1,
+    "the concurrency limit grows while it is unused": 15,
     "lost credits are never renewed": 4,
     "credits of an old epoch are accepted": 2,
   },

@@ -30,9 +30,9 @@ export const recorded = {
     "the longest log is promoted, whatever its epoch": "soak",
     "backups still follow a deposed primary": 10,
     "semi-synchronous replication silently falls back to asynchronous": 1,
-    "a returning replica compares lengths instead of epochs": 80,
-    "a replica outside the in-sync set is promoted": 43,
+    "a returning replica compares lengths instead of epochs": 71,
+    "a replica outside the in-sync set is promoted": 38,
     "a primary that reaches only the coordinator is never replaced": "soak",
-    "a replica with a new disk takes part at once": 34,
+    "a replica with a new disk takes part at once": "soak",
   },
 };

@@ -43,12 +43,12 @@ export const recorded = {
   },
   mutants: {
     "the leader confirms a write before it is replicated": 1,
-    "an entry of an earlier term is committed by counting": 9,
+    "an entry of an earlier term is committed by counting": 36,
     "a server forgets its vote in a crash": 1,
     "a server votes without comparing logs": 1,
     "a deposed leader answers reads": 1,
     "a new leader answers reads too early": 1,
-    "a retried command is executed twice": 14,
+    "a retried command is executed twice": 47,
     "a server helps to depose a healthy leader": 1,
   },
 };

@@ -23,7 +23,7 @@ export const recorded = {
     "the cost of a token is rounded down to whole ticks": 1,
     "a repeated report is counted twice": 1,
     "a duplicated refill is applied twice": 1,
-    "a limiter refills its whole share, whatever the store grants": 3,
+    "a limiter refills its whole share, whatever the store grants": 1,
     "a limiter fails open without a quota": 1,
   },
 };

@@ -24,6 +24,6 @@ export const recorded = {
     "a replica applies entries that are not committed": 1,
     "a replica answers a client that has seen more": "refine",
     "the session token is replaced, and not merged": "refine",
-    "a bound does not end with time": 8,
+    "a bound does not end with time": 15,
   },
 };

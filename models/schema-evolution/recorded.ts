@@ -17,7 +17,7 @@ export const recorded = {
     "the delete-only stage is skipped": 1,
     "a dropped index skips the write-only stage": 14,
     "the index is public without a backfill": 1,
-    "a dropped index keeps its entries": 36,
+    "a dropped index keeps its entries": 1,
     "the store accepts a version whose lease has expired": 1,
     "the backfill does not check whether a row has changed": "refine",
     "a duplicate change is executed again": 1,

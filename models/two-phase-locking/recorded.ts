@@ -23,7 +23,7 @@ export const recorded = {
     "read locks are released after the read": 1,
     "reads take no lock": 1,
     "a scan locks only the rows that it found": 1,
-    "the deadlock of two upgrades is overlooked": 8,
+    "the deadlock of two upgrades is overlooked": 2,
     "readers overtake a waiting writer": 36,
     "a vanished client keeps its locks": 31,
     "a late copy of Begin reopens a transaction after a restart": 31,

@@ -106,12 +106,12 @@ export function numberedWorldKeys(): (world: World, context?: string) => string 
 
 /** A cheap summary that is equal for worlds with equal keys. It has no semicolon, so it never equals a numbered key. */
 function outlineOf({ network, history, nodes, clock }: World): string {
-  let sizes = 0;
+  let hash = 0;
   for (const { disk, records, timers, clock: own } of nodes.values()) {
     const size = 1024 * records.length + 32 * timers.size + disk.pending.length;
-    sizes = (Math.imul(sizes, 0x01000193) + size + (own?.reading ?? 0)) & 0x3fffffff;
+    hash = (Math.imul(hash, 0x01000193) + size + (own?.reading ?? 0)) & 0x3fffffff;
   }
-  return `${network.everSent.length} ${network.inFlight.length} ${history.length} ${clock?.now} ${sizes}`;
+  return `${network.everSent.length} ${network.inFlight.length} ${history.length} ${clock?.now} ${hash}`;
 }
 
 export class WorldNumbering {

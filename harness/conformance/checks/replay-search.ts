@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { begin, offerRun, type ReportOptions } from '../explain/failure.ts';
 import { type BeforeHistory, Coverage } from '../replay/coverage.ts';
 import { type Plan, plans } from '../replay/plan.ts';
-import { type Played, play, skip } from '../replay/play.ts';
+import { type Played, play } from '../replay/play.ts';
 import type { Failure, OnProgress } from '../result/result.ts';
-import type { Run } from '../run/run.ts';
+import { type Run, unchecked } from '../run/run.ts';
 import { runAgain } from '../run/run-twice.ts';
 import type { Stage } from '../run/stage.ts';
 import type { IsOver } from '../shrink/investigation.ts';
@@ -63,7 +63,8 @@ export function searchFailure(
     done += 1;
     if (coverage === undefined) return true;
     if (only !== undefined && done < only) {
-      skip(stage, { plan, coverage });
+      // Each history depends on what the earlier ones have covered.
+      play(session, unchecked(checks), { plan, coverage }, false);
       covered = coverage;
       return true;
     }

@@ -87,6 +87,7 @@ export function* chosenSteps(
 }
 
 interface Candidate {
+  /** The whole step, even if `crashAfter` interrupts it. */
   readonly event: Event;
   readonly crashAfter: number | undefined;
   readonly preview: Preview;

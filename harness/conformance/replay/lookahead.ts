@@ -9,7 +9,7 @@ import type { Event } from '../../simulation/event.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import { sameData } from '../../simulation/same.ts';
 import type { Answer } from '../../simulation/step.ts';
-import { lenient, type NodeWorld, type World } from '../../simulation/world.ts';
+import type { NodeWorld, World, WorldOptions } from '../../simulation/world.ts';
 import {
   changesOf,
   comparisonsOf,
@@ -125,4 +125,21 @@ function previewStep(world: World, event: Event, known: Known): Preview {
   for (const detail of details) features.push(mix(shape, detail));
   const isIdle = state === before && effects.length === 0;
   return { shape, features, effects, outcome: isIdle ? 'idle' : 'acts' };
+}
+
+const lenientOptions = new WeakMap<WorldOptions, WorldOptions>();
+
+/** Strict checks run when a step is taken. In a preview they would only cost time. */
+function lenient({
+  protocol,
+  options: strict,
+  nodes,
+  network,
+  time,
+  history,
+  clock,
+}: World): World {
+  if (!lenientOptions.has(strict)) lenientOptions.set(strict, { ...strict, strict: false });
+  const options = lenientOptions.get(strict) as WorldOptions;
+  return { protocol, options, nodes, network, time, history, clock };
 }

@@ -1,10 +1,8 @@
 /** Plays one random history as a checked run. */
 
 import type { Event } from '../../simulation/event.ts';
-import { lenient } from '../../simulation/world.ts';
 import type { Session } from '../mapping/session.ts';
-import { type Checks, type Run, startRun, unchecked } from '../run/run.ts';
-import type { Stage } from '../run/stage.ts';
+import { type Checks, type Run, startRun } from '../run/run.ts';
 import { chosenEvents } from './choices.ts';
 import type { Coverage } from './coverage.ts';
 import type { Plan } from './plan.ts';
@@ -31,10 +29,4 @@ export function play(
     if (!run.take(event)) refused.push(event);
   }
   return { ...run.finish(settles), refused };
-}
-
-/** Passes over a history. It only adds to the coverage, on which the later histories depend. */
-export function skip({ session, checks }: Stage, history: Parameters<typeof play>[2]): void {
-  const none = { ...unchecked(checks), condition: undefined };
-  play({ ...session, initial: lenient(session.initial) }, none, history, false);
 }

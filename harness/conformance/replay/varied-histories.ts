@@ -17,7 +17,7 @@ import { inVariation, varies } from '../run/variation.ts';
 import type { IsOver } from '../shrink/investigation.ts';
 import { type BeforeHistory, Coverage } from './coverage.ts';
 import { type Plan, plans } from './plan.ts';
-import { type Played, play, skip } from './play.ts';
+import { type Played, play } from './play.ts';
 
 /** A run, and the stage on which it ran. */
 export interface Staged<R extends Run = Run> extends Stage {
@@ -153,8 +153,8 @@ export function* variedHistories(
     const isSkipped = only !== undefined && index + 1 < only;
     const stage = judged && !isSkipped ? stageOf(varied, spec, cache) : unbound(varied, fixed);
     const plan = planOf(varied, draw.planSeed);
-    if (isSkipped) skip(stage, { plan, coverage });
-    else yield { ...stage, run: play(stage.session, stage.checks, { plan, coverage }, true) };
+    const run = play(stage.session, stage.checks, { plan, coverage }, !isSkipped);
+    if (!isSkipped) yield { ...stage, run };
   }
 }
 

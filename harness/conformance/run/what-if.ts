@@ -3,7 +3,7 @@ import type { Envelope } from '../../../impl/protocol.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import { sameData } from '../../simulation/same.ts';
 import { type Answer, ask } from '../../simulation/step.ts';
-import { lenient, type World } from '../../simulation/world.ts';
+import type { World } from '../../simulation/world.ts';
 
 /** Undefined if the program throws. */
 export function unlessThrown<T>(look: () => T): T | undefined {
@@ -23,7 +23,7 @@ export function answerTo(
 ): Answer {
   if (world.nodes.get(message.dest)?.up !== true) return undefined;
   return unlessThrown(() =>
-    ask(lenient(world), message.dest, (program, now) => program.receive(state, message, now)),
+    ask(world, message.dest, (program, now) => program.receive(state, message, now)),
   );
 }
 

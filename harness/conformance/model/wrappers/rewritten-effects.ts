@@ -15,8 +15,9 @@ function rewritten(program: AnyProgram, rewrite: OfEffect<readonly Effect[]>): A
       const step = handler(...all);
       if (step === undefined) return undefined;
       const now = all.at(-1) as Time;
-      const effects: Effect[] = [];
-      for (const one of step.effects) effects.push(...rewrite(one, step.state as never, now));
+      const lists = step.effects.map((one) => rewrite(one, step.state as never, now));
+      // `flatMap` is several times as slow.
+      const effects = ([] as Effect[]).concat(...lists);
       return { state: step.state, effects };
     };
   const handlers = Object.entries(program).map(([name, handler]) => [

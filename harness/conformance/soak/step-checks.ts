@@ -6,7 +6,7 @@ import { failureOf, problemOf } from '../model/check-results.ts';
 import { compactionProblem } from '../model/compaction.ts';
 import { comparisonLines, forgetComparison } from '../model/compared.ts';
 import { type NodeInvariant, violatedNodeInvariant } from '../model/node-invariant.ts';
-import type { StepProperty } from '../model/step-property.ts';
+import type { NodeStep, StepProperty } from '../model/step-property.ts';
 import type { TimedObserver, TimedProperty, TimedStep } from '../model/timed/timed-property.ts';
 import type { Driver } from './driver.ts';
 import { type Plan, resolved } from './plan.ts';
@@ -136,19 +136,10 @@ export class StepChecks {
     if (violated !== undefined) this.#onViolation(violated.name, withValues(violated.problem));
   }
 
-  #checkStep({ node, event, effects, before, after }: TimedStep): void {
+  #checkStep(given: TimedStep): void {
+    const { node, event } = given;
     if (!handled.includes(event.type)) return;
-    const driver = this.#driver;
-    const step = {
-      node,
-      event,
-      effects,
-      before,
-      after,
-      get world() {
-        return driver.world();
-      },
-    };
+    const step = new SoakStep(given, this.#driver);
     for (const { name, appliesTo, holds } of this.#stepProperties) {
       if (!appliesTo(step)) continue;
       this.#applied.add(name);
@@ -156,6 +147,35 @@ export class StepChecks {
       const problem = failureOf(holds(step), name);
       if (problem !== undefined) this.#onViolation(name, withValues(problem), node);
     }
+  }
+}
+
+/** A step whose world is built on demand. An object literal with a getter would make all its fields slow to read. */
+class SoakStep implements NodeStep {
+  readonly node: NodeId;
+  readonly event: NodeStep['event'];
+  readonly effects: NodeStep['effects'];
+  readonly before: unknown;
+  readonly after: unknown;
+  declare readonly world: NodeStep['world'];
+  readonly #driver: Driver;
+
+  /** An own property, so that a copy of the step has it. */
+  static readonly #world = {
+    enumerable: true,
+    get(this: SoakStep): NodeStep['world'] {
+      return this.#driver.world();
+    },
+  };
+
+  constructor(step: TimedStep, driver: Driver) {
+    this.node = step.node;
+    this.event = step.event;
+    this.effects = step.effects;
+    this.before = step.before;
+    this.after = step.after;
+    this.#driver = driver;
+    Object.defineProperty(this, 'world', SoakStep.#world);
   }
 }
 

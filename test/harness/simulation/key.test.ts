@@ -204,9 +204,10 @@ describe('worldKey', () => {
         const number = numberedWorldKeys();
         const byText = new Map<string, string>();
         const byNumber = new Map<string, string>();
-        for (const world of worlds) {
-          const text = worldKey(world);
-          const short = number(world);
+        for (const [index, world] of [...worlds, ...worlds, ...worlds].entries()) {
+          const context = index % 3 === 0 ? 'one' : 'another';
+          const text = `${context} ${worldKey(world)}`;
+          const short = number(world, context);
           expect(byText.get(text) ?? short).toBe(short);
           expect(byNumber.get(short) ?? text).toBe(text);
           byText.set(text, short);

@@ -65,6 +65,15 @@ describe('shrinking', () => {
     expect(numbers(events)).toEqual([2, 4]);
   });
 
+  it.each([0, 5])('makes no candidate that a budget of %i tries cannot pay for', (triesMax) => {
+    let made = 0;
+    function* many() {
+      while (made < 100) yield [crash(++made)];
+    }
+    const shrunk = shrink([crash(0)], needs([0]), { coarse: many, simpler: many }, triesMax);
+    expect([made, shrunk.tries, shrunk.minimal]).toEqual([triesMax, triesMax, false]);
+  });
+
   it('substitutes simpler events if the failure stays the same', () => {
     const again: Try = (events) => (numbers(events).some((n) => n >= 3) ? events : undefined);
     const simpler = (events: readonly Event[]) =>

@@ -5,7 +5,7 @@ import { type TlaInput, tlaObject } from '../../harness/conformance/model/tla-ob
 import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
 import { locateModule, readSource } from '../../harness/files.ts';
 import { loadFor } from '../../harness/project-paths.ts';
-import { isRandom } from '../../harness/tla/compile/analysis.ts';
+import { isRandom } from '../../harness/tla/compile/purity.ts';
 import { type LoadedSpec, loadSpec } from '../../harness/tla/engine.ts';
 import type { Spec, State } from '../../harness/tla/spec.ts';
 import { toPlain } from '../../harness/tla/values/convert.ts';

@@ -2,8 +2,9 @@
  * Rewrites a state predicate as an initial predicate that enumerates its states. One conjunct gives each variable its range,
  * and every other is a test. No conjunct is dropped, so the order decides only the time and the evaluation errors.
  */
-import { mayBeInfinite } from './compile/analysis.ts';
+
 import { conjunctsOf } from './compile/conjuncts.ts';
+import { mayBeInfinite } from './compile/purity.ts';
 import { readsOf } from './compile/reads.ts';
 import { splits } from './compile/splits.ts';
 import { nativeOperator } from './constants.ts';

@@ -1,5 +1,5 @@
 /** The caveats on the verdict of a check that follow from its configuration and mode. */
-import { isRandom } from './compile/analysis.ts';
+import { isRandom } from './compile/purity.ts';
 import type { StateTable } from './explore/state-table.ts';
 import type { Specification } from './specification.ts';
 import { refuseMerged } from './temporal/merging.ts';

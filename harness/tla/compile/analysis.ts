@@ -1,4 +1,5 @@
 /** Static analysis of expressions: whether they are closed and constant, boolean, cheap, or strict. */
+
 import {
   type Argument,
   type Definition,
@@ -9,114 +10,7 @@ import {
 import { levelOf } from '../semantics/levels.ts';
 import { noLocals, unionOf } from '../semantics/local-sets.ts';
 import { parts } from '../semantics/walk.ts';
-
-const random = [
-  'RandomElement',
-  'RandomSubset',
-  'RandomSetOfSubsets',
-  'RandomSubsetSet',
-  'TestRandomSetOfSubsets',
-];
-
-/** Built-in operators that are nondeterministic or have side effects. They are never memoized. */
-const impure = new Set([
-  ...random,
-  'TLCGet',
-  'TLCSet',
-  'Print',
-  'PrintT',
-  'Assert',
-  'JavaTime',
-  'TLCGetOrDefault',
-  'TLCGetAndSet',
-  'JsonSerialize',
-  'JsonDeserialize',
-  'ndJsonSerialize',
-  'ndJsonDeserialize',
-  'Serialize',
-  'Deserialize',
-  'CSVRead',
-  'CSVRecords',
-  'CSVWrite',
-  'CSVWriteRecord',
-  'SVGSerialize',
-  '_TEPosition',
-]);
-
-/** Built-in operators whose value depends on the progress of the search. */
-const runQueries = new Set(['TLCGet', 'TLCGetOrDefault', 'TLCGetAndSet', '_TEPosition']);
-
-const pureCache = new WeakMap<Expr, boolean>();
-const pureDefinitions = new Map<number, boolean>();
-
-export function isPure(expr: Expr): boolean {
-  if (expr.kind === 'value' || expr.kind === 'variable' || expr.kind === 'local') return true;
-  const known = pureCache.get(expr);
-  if (known !== undefined) return known;
-  let pure = parts(expr).every(isPure);
-  // The intermediate state is read from registers that no memo key can name.
-  if (expr.kind === 'builtin' && expr.name === '\\cdot') pure = false;
-  pure &&= calledBy(expr).every(isPureDefinition);
-  pureCache.set(expr, pure);
-  return pure;
-}
-
-function isPureDefinition(definition: Definition): boolean {
-  if (definition.native !== undefined && definition.override === undefined)
-    return !impure.has(definition.name) && definition.native.refusal === undefined;
-  const known = pureDefinitions.get(definition.id);
-  if (known !== undefined) return known;
-  pureDefinitions.set(definition.id, true);
-  const target = definition.override ?? definition;
-  let pure = true;
-  if (target.kind === 'definition') {
-    pure = target === definition ? isPure(definition.body()) : isPureDefinition(target);
-  }
-  pureDefinitions.set(definition.id, pure);
-  return pure;
-}
-
-/**
- * Whether the expression calls TLCGet, and so is not constant despite its level. Random values are still chosen once,
- * as in TLC.
- */
-export const callsTlcGet = callsAnyOf(runQueries);
-
-/** Whether a second evaluation in the same states may give another value. */
-export const isUnrepeatable = callsAnyOf(new Set([...runQueries, ...random]));
-
-export const isRandom = callsAnyOf(new Set(random));
-
-/** Whether the expression mentions an infinite set of the standard modules. */
-export const mayBeInfinite = callsAnyOf(new Set(['Nat', 'Int', 'Real', 'Seq']));
-
-/** The called definition, or the one that overrides a constant, and the definitions passed as arguments. */
-function calledBy(expr: Expr): Definition[] {
-  const args = 'args' in expr ? (expr.args as readonly Argument[]) : [];
-  const called = args.flatMap((arg) => (arg.kind === 'operatorDefinition' ? [arg.definition] : []));
-  if (expr.kind === 'call') called.push(expr.definition);
-  if (expr.kind === 'constant' && expr.constant.definition !== undefined)
-    called.push(expr.constant.definition);
-  return called;
-}
-
-function callsAnyOf(natives: ReadonlySet<string>): (expr: Expr) => boolean {
-  const known = new Map<number, boolean>();
-  const inExpr = (expr: Expr): boolean =>
-    parts(expr).some(inExpr) || calledBy(expr).some(inDefinition);
-  const inDefinition = (definition: Definition): boolean => {
-    const { id, native, override } = definition;
-    if (native !== undefined && override === undefined) return natives.has(definition.name);
-    if (!known.has(id)) {
-      known.set(id, false);
-      const target = override ?? definition;
-      if (target === definition) known.set(id, inExpr(definition.body()));
-      else if (target.kind === 'definition') known.set(id, inDefinition(target));
-    }
-    return known.get(id) === true;
-  };
-  return inExpr;
-}
+import { isPure } from './purity.ts';
 
 const freeCache = new WeakMap<Expr, ReadonlySet<Local>>();
 

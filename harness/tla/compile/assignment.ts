@@ -2,7 +2,6 @@
 import type { Expr } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
-import { callsTlcGet } from './analysis.ts';
 import {
   type Assignment,
   type Context,
@@ -14,6 +13,7 @@ import {
 } from './context.ts';
 import { levelHere } from './level-here.ts';
 import { bindArguments } from './parameters.ts';
+import { callsTlcGet } from './purity.ts';
 
 /** Once all variables are assigned, TLC evaluates the remaining conjuncts as tests, without branching. */
 export function isComplete(path: Path): boolean {

@@ -11,7 +11,7 @@ import {
 import { definitionLevel } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import type { Span } from '../syntax/ast.ts';
-import { isPure, lazyParameters } from './analysis.ts';
+import { lazyParameters } from './analysis.ts';
 import {
   bind,
   block,
@@ -29,6 +29,7 @@ import {
   passAll,
   passArgument,
 } from './parameters.ts';
+import { isPure } from './purity.ts';
 
 export function compileConstant(
   expr: Extract<Expr, { kind: 'constant' }>,

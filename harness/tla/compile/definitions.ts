@@ -1,12 +1,13 @@
 /** Compiles definitions to functions, cached per state, memoized by the variables that they read, or cached permanently. */
 import type { Definition } from '../semantics/ir.ts';
 import { definitionLevel } from '../semantics/levels.ts';
-import { callsTlcGet, isPure, lazyParameters } from './analysis.ts';
+import { lazyParameters } from './analysis.ts';
 import type { Assembly } from './assembly.ts';
 import { bind, type Context, type Reading } from './context.ts';
 import { combinesSets, isHeavy } from './cost.ts';
 import { type MemoCode, memoIn } from './memo.ts';
 import { type MemoizedDefinition, memoizedDefinition, perState } from './memoized-functions.ts';
+import { callsTlcGet, isPure } from './purity.ts';
 import { readsOf } from './reads.ts';
 
 export class Definitions {

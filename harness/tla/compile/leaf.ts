@@ -3,7 +3,6 @@
  * memoized if it reads few variables.
  */
 import type { Expr } from '../semantics/ir.ts';
-import { isPure } from './analysis.ts';
 import type { Assembly } from './assembly.ts';
 import { guardsOf } from './conjuncts.ts';
 import type { Context, Continuation, Path } from './context.ts';
@@ -12,6 +11,7 @@ import type { Emission } from './emission.ts';
 import { carry } from './lambda-lifting.ts';
 import { memoIn } from './memo.ts';
 import { keysOfParameters, memoizedAction } from './memoized-functions.ts';
+import { isPure } from './purity.ts';
 import { readsOfAction } from './reads.ts';
 
 /** The program that a leaf becomes a part of. */

@@ -1,9 +1,11 @@
 /** Compiles LET. */
-import type { Expr, LetDefinition, Local } from '../semantics/ir.ts';
-import { isCheap, strictLocals } from './analysis.ts';
+
+import type { Expr, LetDefinition, Level, Local } from '../semantics/ir.ts';
+import { ranksInLet } from '../semantics/levels.ts';
+import { freeLocals, isCheap, strictLocals } from './analysis.ts';
 import { forget } from './assignment.ts';
 import { bind, block, type Context, type Meaning } from './context.ts';
-import { levelHere, named } from './level-here.ts';
+import { levelHere, named, ranksIn } from './level-here.ts';
 import { bindParameter, thunk } from './parameters.ts';
 
 /** Values are lazy unless the body certainly needs them. Operators become JavaScript functions. */
@@ -14,6 +16,9 @@ export function compileLet<T>(
 ): T {
   let inner: Context = context;
   const strict = expr.body === undefined ? new Set<Local>() : strictLocals(expr.body);
+  const ahead = operatorsUsedAhead(expr.definitions, context);
+  for (const [local, operator] of ahead) inner = bind(inner, local, operator);
+  for (const operator of ahead.values()) operator.context = inner;
   for (const definition of expr.definitions) {
     const { local, parameters } = definition;
     const defining = inner;
@@ -26,7 +31,7 @@ export function compileLet<T>(
       // A definition that can be an action is evaluated where it is used. In Init, any formula on variables can be one.
       const level = levelHere(definition.body, defining);
       const isActive = defining.assigned !== undefined && level >= (defining.initial ? 1 : 2);
-      const isNeeded = strict.has(local) && level < 2 && !isActive;
+      const isNeeded = strict.has(local) && level < 2 && !isActive && ahead.size === 0;
       const computed = isNeeded ? { ...defining, out: context.out } : block(defining);
       const js = context.builder.expr(definition.body, computed);
       if (isNeeded) context.out.push(`const ${name} = ${js};`);
@@ -35,17 +40,9 @@ export function compileLet<T>(
       inner = bind(inner, local, named(definition.body, defining, isActive ? undefined : current));
       continue;
     }
-    const name = context.builder.fresh('f');
-    const level = levelHere(definition.body, defining);
-    const operator: Meaning & { context: Context } = {
-      kind: 'operator',
-      js: name,
-      parameters,
-      body: definition.body,
-      context: defining,
-      level,
-      recursive: definition.recursive,
-    };
+    const operator =
+      ahead.get(local) ?? operatorOf(definition, levelHere(definition.body, defining), defining);
+    const { js: name, level } = operator;
     inner = bind(inner, local, operator);
     if (definition.recursive) operator.context = inner;
     const within = definition.recursive ? inner : defining;
@@ -53,6 +50,33 @@ export function compileLet<T>(
     context.out.push(`const ${name} = ${js};`);
   }
   return body(inner);
+}
+
+type Operator = Extract<Meaning, { kind: 'operator' }> & { context: Context };
+
+function operatorOf(
+  { parameters, body, recursive }: LetDefinition,
+  level: Level,
+  context: Context,
+): Operator {
+  const js = context.builder.fresh('f');
+  return { kind: 'operator', js, parameters, body, context, level, recursive };
+}
+
+/** The RECURSIVE operators that an earlier definition mentions. No value may be computed before they are defined. */
+function operatorsUsedAhead(
+  definitions: readonly LetDefinition[],
+  context: Context,
+): ReadonlyMap<Local, Operator> {
+  const operators = new Map<Local, Operator>();
+  for (const [index, definition] of definitions.entries()) {
+    const { local, recursive } = definition;
+    if (!recursive || local.arity === 0) continue;
+    if (!definitions.slice(0, index).some(({ body }) => freeLocals(body).has(local))) continue;
+    const level = ranksInLet(definitions, ranksIn(context))(local)?.level ?? 0;
+    operators.set(local, operatorOf(definition, level, context));
+  }
+  return operators;
 }
 
 /** An operator may read a primed variable that is assigned only by the time of the call, so it checks the registers then. */

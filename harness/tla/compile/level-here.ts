@@ -15,7 +15,7 @@ export function named(expr: Expr, context: Context, current: Meaning | undefined
   return { kind: 'named', expr, context, current, level: levelHere(expr, context) };
 }
 
-function ranksIn(context: Context): Ranks {
+export function ranksIn(context: Context): Ranks {
   return (local) => rankOf(findMeaning(context, local));
 }
 

@@ -5,11 +5,12 @@
  */
 import { type Definition, type Expr, localArgument, nextDefinitionId } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
-import { freeLocals, isPure } from './analysis.ts';
+import { freeLocals } from './analysis.ts';
 import { compileCall } from './calls.ts';
 import type { Context } from './context.ts';
 import { levelHere } from './level-here.ts';
 import { isEagerConstructor } from './loops.ts';
+import { isPure } from './purity.ts';
 
 const definitions = new WeakMap<Expr, Definition>();
 

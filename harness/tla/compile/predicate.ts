@@ -2,13 +2,13 @@
 import type { Expr } from '../semantics/ir.ts';
 import { definitionLevel } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
-import { isPure } from './analysis.ts';
 import type { Assembly } from './assembly.ts';
 import { conjunctsOf } from './conjuncts.ts';
 import type { Context } from './context.ts';
 import { isHeavy } from './cost.ts';
 import { memoIn } from './memo.ts';
 import { memoizedPredicate } from './memoized-functions.ts';
+import { isPure } from './purity.ts';
 import { readsOf } from './reads.ts';
 
 /** The body of a named state predicate. As a definition it would have a second memo with the same key. */

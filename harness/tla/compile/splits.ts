@@ -2,9 +2,10 @@
 import type { Definition, Expr } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
-import { callsTlcGet } from './analysis.ts';
+import { callsTlcGet } from './purity.ts';
 
 const splitting = new Map<number, boolean>();
+const visited = new Set<number>();
 
 /**
  * Whether the expression may assign a variable or hold in several ways. In an action, TLC follows every disjunct and
@@ -64,10 +65,18 @@ function definitionSplits(called: Definition, initial: boolean): boolean {
   const key = definition.id * 2 + (initial ? 1 : 0);
   const known = splitting.get(key);
   if (known !== undefined) return known;
-  splitting.set(key, false);
-  const result = splits(definition.body(), initial);
-  splitting.set(key, result);
-  return result;
+  if (visited.has(key)) return false;
+  const isFirst = visited.size === 0;
+  visited.add(key);
+  try {
+    const result = splits(definition.body(), initial);
+    // Within a cycle, `false` is final only for the definition at which the search began.
+    if (result) splitting.set(key, true);
+    else if (isFirst) for (const each of visited) splitting.set(each, false);
+    return result;
+  } finally {
+    if (isFirst) visited.clear();
+  }
 }
 
 export type FunctionRule = Extract<Expr, { kind: 'function' }>;

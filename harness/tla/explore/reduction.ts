@@ -3,9 +3,10 @@
  * of model values maps one to the other. Each state is stored with its own codes and compared by a key, so every step
  * of a trace is a real step of the specification, and no permutation has to be undone.
  */
-import { callsTlcGet } from '../compile/analysis.ts';
+
 import type { Entry } from '../compile/entry.ts';
 import { compileProgram } from '../compile/program.ts';
+import { callsTlcGet } from '../compile/purity.ts';
 import type { Specification } from '../specification.ts';
 import { codeOf, valueOfCode } from '../values/intern.ts';
 import { compare } from '../values/order.ts';

@@ -200,13 +200,19 @@ function raisingOf(
 /** See `ranksInLet`. A recursive reference counts as a constant. */
 function letRanks(visit: Visit, definitions: readonly LetDefinition[], outside: Ranks): Ranks {
   const known = new Map<Local, Rank>();
+  const unfinished: Rank = { level: 0 };
+  const reread = new Set<Local>();
   const inside: Ranks = (local) => {
     const rank = known.get(local);
+    if (rank === unfinished) reread.add(local);
     if (rank !== undefined) return rank;
     const definition = definitions.find((each) => each.local === local);
     if (definition === undefined) return outside(local);
-    known.set(local, { level: 0 });
+    const { size } = known.set(local, unfinished);
     const found = operatorRank(visit, definition, inside);
+    // The ranks that were computed meanwhile may rest on the unfinished one.
+    if (found.level > 0 && reread.has(local))
+      for (const later of [...known.keys()].slice(size)) known.delete(later);
     known.set(local, found);
     return found;
   };

@@ -2,7 +2,7 @@
  * Whether random values leave a temporal property undecided. A random action has only some of its steps in the graph, which
  * can hide a lasso. A random fairness condition or property draws again when it is evaluated, which can also invent one.
  */
-import { isRandom } from '../compile/analysis.ts';
+import { isRandom } from '../compile/purity.ts';
 import type { Specification } from '../specification.ts';
 
 /** Why there is no verdict, if the `formulas` (fairness and properties) or the `steps` draw random values. */

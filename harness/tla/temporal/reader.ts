@@ -4,8 +4,9 @@
  * 8.4). A subformula without temporal operators becomes an atom. Unsupported formulas are reported, with their
  * position, before the search.
  */
-import { callsTlcGet } from '../compile/analysis.ts';
+
 import type { Surrounding } from '../compile/entry.ts';
+import { callsTlcGet } from '../compile/purity.ts';
 import { angled } from '../compile/steps.ts';
 import { DiagnosticError, EvaluationError } from '../diagnostic.ts';
 import { enterElement, evaluate, fits, type Place, placeOf, type Scene } from '../explore/place.ts';

@@ -3,9 +3,10 @@
  * each step is allowed, and that the translated formulas hold on the infinite word by their definitions. It does not
  * use the graph, the automaton or the search.
  */
-import { isUnrepeatable } from '../compile/analysis.ts';
+
 import type { Entry } from '../compile/entry.ts';
 import { compileProgram, type Program } from '../compile/program.ts';
+import { isUnrepeatable } from '../compile/purity.ts';
 import type { Expr, Variable } from '../semantics/ir.ts';
 import { type AtomSet, compileAtoms, type Temporal } from './formula.ts';
 

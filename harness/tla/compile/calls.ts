@@ -11,7 +11,7 @@ import {
 import { definitionLevel } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import type { Span } from '../syntax/ast.ts';
-import { lazyParameters } from './analysis.ts';
+import { isBoolean, lazyParameters } from './analysis.ts';
 import {
   bind,
   block,
@@ -21,7 +21,13 @@ import {
   type Meaning,
   meaningOf,
 } from './context.ts';
-import { definitionOf, givesPriming, isPriming, mustInline } from './inlining.ts';
+import {
+  argumentsForEnabled,
+  definitionOf,
+  givesPriming,
+  isPriming,
+  mustInline,
+} from './inlining.ts';
 import {
   bindArguments,
   bindingsInside,
@@ -58,8 +64,11 @@ export function compileCall(
     const direct = directNatives.get(`${definition.module}!${definition.name}`);
     return `${direct ?? builder.constant(native.apply)}(${values.join(', ')})`;
   }
+  const actions = argumentsForEnabled({ body: definition.body(), context }, args, context);
+  if (definition.recursive && actions.some(isFormula)) return refuseAction(definition, context);
   const isInPlace =
-    mustInline(definition) || (!definition.recursive && givesPriming(args, context));
+    mustInline(definition) ||
+    (!definition.recursive && (actions.length > 0 || givesPriming(args, context)));
   if (isInPlace) return inlineCall(definition, args, context);
   const lazy = lazyParameters(definition);
   const keepsState = lazy.includes(true) && !changesRegisters(definition, args);
@@ -67,6 +76,17 @@ export function compileCall(
     passArgument(argument, lazy[i] ?? false, context, keepsState),
   );
   return `${builder.definition(definition, context)}(${passed.join(', ')})`;
+}
+
+function isFormula(argument: Argument): boolean {
+  return !isOperatorArgument(argument) && isBoolean(argument);
+}
+
+function refuseAction({ name }: Definition | Local, context: Context): string {
+  return fail(
+    `an action as an argument of ${name}, which is recursive and uses ENABLED, is not supported`,
+    context,
+  );
 }
 
 /** Whether the call may evaluate an argument in another state, as a composition of actions does. */
@@ -119,9 +139,13 @@ export function compileArgument(argument: Argument, context: Context): string {
     }
     case 'operatorLocal': {
       const meaning = meaningOf(context, argument.local);
+      if (meaning.kind === 'operator' && !isReadAlike(meaning, context))
+        return closure(meaning.parameters, context, (inner, args) =>
+          compileCallLocal(argument.local, args, inner),
+        );
       if (meaning.kind === 'function' || meaning.kind === 'operator') return meaning.js;
       if (meaning.kind === 'operatorArgument')
-        return compileArgument(meaning.argument, { ...meaning.context, out: context.out });
+        return compileArgument(meaning.argument, usedIn(context, meaning.context));
       return fail('a value was used as an operator', context);
     }
     case 'operatorConstant': {
@@ -180,22 +204,36 @@ export function compileCallLocal(
   switch (meaning.kind) {
     case 'function':
       return `${meaning.js}(${passAll(args, context)})`;
-    case 'operator':
+    case 'operator': {
+      const actions = argumentsForEnabled(meaning, args, context);
+      if (meaning.recursive && actions.some(isFormula)) return refuseAction(local, context);
       if (
         isReadAlike(meaning, context) &&
-        (meaning.recursive || !(isPriming(meaning) || givesPriming(args, context)))
+        (meaning.recursive ||
+          !(actions.length > 0 || isPriming(meaning) || givesPriming(args, context)))
       ) {
         return `${meaning.js}(${passAll(args, context)})`;
+      }
+      if (meaning.redefine !== undefined) {
+        const again = meaningOf(meaning.redefine(context), local);
+        return compileCallLocal(local, args, bind(context, local, again));
       }
       return context.builder.expr(meaning.body, {
         ...context,
         bindings: bindingsInside(meaning.context, meaning.parameters, args, context),
       });
+    }
     case 'operatorArgument':
       return applyArgument(meaning, args, context, local.span);
     default:
       return fail(`${local.name} is not an operator`, context);
   }
+}
+
+/** An operator argument has the names of the place where it is written, and the states of the place where it is used. */
+function usedIn(user: Context, defining: Context): Context {
+  const { out, reading, assigned, initial, owner, isInEnabled } = user;
+  return { ...defining, out, reading, assigned, initial, owner, isInEnabled };
 }
 
 /** Applies an operator argument that is known statically. */
@@ -207,8 +245,7 @@ function applyArgument(
 ): string {
   const { argument } = meaning;
   if (argument.kind !== 'operatorLocal' && !isPriming(meaning)) {
-    const { out, reading, assigned, initial, owner } = context;
-    const defining: Context = { ...meaning.context, out, reading, assigned, initial, owner };
+    const defining = usedIn(context, meaning.context);
     return `${compileArgument(argument, defining)}(${passAll(args, context)})`;
   }
   // The arguments belong to the caller's context, the operator to its own.

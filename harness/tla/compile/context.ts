@@ -48,6 +48,8 @@ export type Meaning =
       readonly level: Level;
       /** A recursive operator cannot be inlined. */
       readonly recursive: boolean;
+      /** Defines a recursive operator again, as it is read in this context, and returns the context with that binding. */
+      redefine?: (context: Context) => Context;
     }
   | {
       readonly kind: 'operatorArgument';
@@ -73,7 +75,7 @@ export interface Context {
   /** Compiling Init: variables themselves are assigned, not their primes. */
   readonly initial: boolean;
   /** Set inside ENABLED, where only the existence of a successor matters. */
-  readonly isInEnabled?: boolean;
+  readonly isInEnabled?: boolean | undefined;
   /** Inside a recursive function that is evaluated as an action: the target of its recursive calls. */
   readonly ownRule?: OwnRule;
   /** Inside an instance's ENABLED: that instance, whose primed variables are separate variables. */
@@ -195,8 +197,9 @@ export function primed(context: Context): Context {
 /** Whether a name has the same value here as where it is bound. */
 export function isReadAlike(
   { context: defining, level }: { readonly context: Context; readonly level: Level },
-  { reading, owner }: Context,
+  { reading, owner, isInEnabled }: Context,
 ): boolean {
+  if (level >= 2 && isInEnabled && !defining.isInEnabled) return false;
   if (defining.owner !== owner && (reading === 'next' || level >= 2)) return false;
   return reading === defining.reading || (level === 0 && owner === undefined);
 }

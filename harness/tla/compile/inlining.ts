@@ -1,4 +1,5 @@
 /** Decides which operators are not functions of their arguments' values, and so must be inlined. */
+
 import {
   type Argument,
   type Definition,
@@ -7,10 +8,13 @@ import {
   type Local,
   type OperatorArgument,
 } from '../semantics/ir.ts';
+import { argumentRank } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import { parts } from '../semantics/walk.ts';
 import { freeLocals } from './analysis.ts';
 import { type Context, findMeaning, type Meaning } from './context.ts';
+import { ranksIn } from './level-here.ts';
+import { hasEnabled } from './purity.ts';
 
 /**
  * A definition that primes a parameter (`Inc(v) == v' = v + 1`) is not a function of values. It is inlined, with the
@@ -104,4 +108,26 @@ export function givesPriming(args: readonly Argument[], context: Context): boole
 function primesIn(body: Expr, context: Context): boolean {
   if (primesNames(body)) return true;
   return [...freeLocals(body)].some((local) => isPriming(findMeaning(context, local)));
+}
+
+/**
+ * The action-level arguments, if the operator may use them under ENABLED, as `Can(A) == ENABLED A` does. They then refer
+ * to another next state, so they cannot be passed as values. `defining` has the LET operators that the body may call.
+ */
+export function argumentsForEnabled(
+  { body, context: defining }: { readonly body: Expr; readonly context: Context },
+  args: readonly Argument[],
+  context: Context,
+): readonly Argument[] {
+  if (args.length === 0) return [];
+  const bodies = new Set([body]);
+  for (const each of bodies) {
+    if (hasEnabled(each))
+      return args.filter((argument) => argumentRank(argument, ranksIn(context)).level === 2);
+    for (const local of freeLocals(each)) {
+      const meaning = findMeaning(defining, local);
+      if (meaning?.kind === 'operator') bodies.add(meaning.body);
+    }
+  }
+  return [];
 }

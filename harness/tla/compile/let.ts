@@ -4,7 +4,7 @@ import type { Expr, LetDefinition, Level, Local } from '../semantics/ir.ts';
 import { ranksInLet } from '../semantics/levels.ts';
 import { freeLocals, isCheap, strictLocals } from './analysis.ts';
 import { forget } from './assignment.ts';
-import { bind, block, type Context, type Meaning } from './context.ts';
+import { bind, bindJs, block, type Context, fail, type Meaning } from './context.ts';
 import { levelHere, named, ranksIn } from './level-here.ts';
 import { bindParameter, thunk } from './parameters.ts';
 
@@ -16,9 +16,19 @@ export function compileLet<T>(
 ): T {
   let inner: Context = context;
   const strict = expr.body === undefined ? new Set<Local>() : strictLocals(expr.body);
+  for (const { local, recursive } of expr.definitions) {
+    if (!recursive || local.arity > 0) continue;
+    const message = `recursion through ${local.name}, which has no parameters, is not supported in a LET`;
+    inner = bindJs(inner, local, fail(message, context));
+  }
   const ahead = operatorsUsedAhead(expr.definitions, context);
   for (const [local, operator] of ahead) inner = bind(inner, local, operator);
-  for (const operator of ahead.values()) operator.context = inner;
+  const redefine = (caller: Context): Context => {
+    const end = expr.definitions.findLastIndex(({ recursive }) => recursive) + 1;
+    const again = { definitions: expr.definitions.slice(0, end), body: undefined };
+    return compileLet(again, { ...caller, bindings: context.bindings }, (bound) => bound);
+  };
+  for (const operator of ahead.values()) Object.assign(operator, { context: inner, redefine });
   for (const definition of expr.definitions) {
     const { local, parameters } = definition;
     const defining = inner;
@@ -44,15 +54,19 @@ export function compileLet<T>(
       ahead.get(local) ?? operatorOf(definition, levelHere(definition.body, defining), defining);
     const { js: name, level } = operator;
     inner = bind(inner, local, operator);
-    if (definition.recursive) operator.context = inner;
+    if (definition.recursive) Object.assign(operator, { context: inner, redefine });
     const within = definition.recursive ? inner : defining;
-    const js = letFunction(definition.body, parameters, level < 2 ? within : atCall(within));
+    const js = letFunction(
+      definition.body,
+      parameters,
+      level < (within.initial ? 1 : 2) ? within : atCall(within),
+    );
     context.out.push(`const ${name} = ${js};`);
   }
   return body(inner);
 }
 
-type Operator = Extract<Meaning, { kind: 'operator' }> & { context: Context };
+type Operator = Extract<Meaning, { kind: 'operator' }>;
 
 function operatorOf(
   { parameters, body, recursive }: LetDefinition,
@@ -79,7 +93,7 @@ function operatorsUsedAhead(
   return operators;
 }
 
-/** An operator may read a primed variable that is assigned only by the time of the call, so it checks the registers then. */
+/** An operator may read a variable that is assigned only by the time of the call, so it checks the registers then. */
 function atCall(defining: Context): Context {
   if (defining.assigned === undefined) return defining;
   forget(defining, defining.assigned);

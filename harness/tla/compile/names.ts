@@ -28,6 +28,7 @@ function readMeaning(meaning: Meaning, context: Context): string {
         reading: context.reading,
         assigned: context.assigned,
         owner: context.owner,
+        isInEnabled: context.isInEnabled,
       });
     case 'function':
     case 'operator':

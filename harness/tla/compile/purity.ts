@@ -63,6 +63,11 @@ export const isRandom = callsAnyOf(new Set(random));
 /** Whether the expression mentions an infinite set of the standard modules. */
 export const mayBeInfinite = callsAnyOf(new Set(['Nat', 'Int', 'Real', 'Seq']));
 
+export const hasEnabled = reaches(
+  () => false,
+  (expr) => expr.kind === 'builtin' && expr.name === 'ENABLED',
+);
+
 type Test = (expr: Expr) => boolean;
 
 function callsAnyOf(natives: ReadonlySet<string>): Test {

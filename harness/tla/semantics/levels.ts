@@ -111,6 +111,7 @@ function builtinLevel(visit: Visit, expr: Extract<Expr, { kind: 'builtin' }>, ra
 function mentionsAnyName(expr: Expr): boolean {
   if (expr.kind === 'local' || expr.kind === 'callLocal' || expr.standsFor !== undefined)
     return true;
+  if ('args' in expr && expr.args.some(({ kind }) => kind === 'operatorLocal')) return true;
   return parts(expr).some(mentionsAnyName);
 }
 

@@ -1,0 +1,46 @@
+/** A LET definition or an argument has the value of the states in which it is used. The answers are TLC's. */
+import { expect, test } from 'vitest';
+import { run } from '../run.ts';
+
+function exitCodeOf(definitions: string, init = String.raw`x = 0 /\ y = 0`) {
+  const module = String.raw`EXTENDS Naturals
+VARIABLES x, y
+${definitions}
+Init == ${init}
+Next == x' \in 0..3 /\ y' = Value
+Same == x = y`;
+  return run(module, 'INIT Init NEXT Next INVARIANT Same').exitCode;
+}
+
+const cases = {
+  'an action that is passed to ENABLED': `Can(p) == ENABLED p\nValue == IF Can(x' = 2) THEN x' ELSE 9`,
+  'an action that is passed on to ENABLED': `Value == LET Can(p) == ENABLED p  May(p) == Can(p) IN IF May(x' = 2) THEN x' ELSE 9`,
+  'an argument that ENABLED has read': String.raw`F(v) == IF ENABLED (x' = 2 /\ v = 2) THEN v ELSE 9  Value == F(x' + 0)`,
+  'a value that ENABLED has read': String.raw`B == LET r == x' IN IF ENABLED (x' = 2 /\ r = 2) THEN r ELSE 0
+Value == LET r == B IN IF ENABLED (x' = 2 /\ r = 2) THEN r ELSE 0`,
+  'an operator that ENABLED has called': String.raw`Value == LET r == x'  F(n) == r + n IN IF ENABLED (x' = 2 /\ F(0) = 2) THEN F(0) ELSE 9`,
+  'a recursive operator under a prime': `Value == LET RECURSIVE A(_)  A(n) == IF n = 0 THEN x ELSE A(n - 1) IN A(2)'`,
+  'two recursive operators under a prime': `Value == LET RECURSIVE A(_), B(_)  A(n) == IF n = 0 THEN x ELSE B(n)  B(n) == A(n - 1) IN A(2)'`,
+  'an operator argument under a prime': `Apply(F(_)) == F(0)
+Value == LET G(n) == x + n IN Apply(G)'`,
+  'an operator parameter that is passed on under a prime': `Apply(F(_)) == F(0)
+Primed(F(_)) == Apply(F)'
+Value == LET G(n) == x + n IN Primed(G)`,
+};
+
+test.each(Object.entries(cases))("%s gives x'", (_, definitions) => {
+  expect(exitCodeOf(definitions)).toBe(0);
+});
+
+test('an operator in Init reads what the body of its LET assigns', () => {
+  expect(exitCodeOf("Value == x'", String.raw`LET A(n) == x + n IN x \in 0..3 /\ y = A(0)`)).toBe(
+    0,
+  );
+});
+
+test.each([
+  `Value == LET RECURSIVE c  d == c + 0  c == x' IN d`,
+  `RECURSIVE Can(_, _)  Can(p, n) == IF n = 0 THEN ENABLED p ELSE Can(p, n - 1)  Value == IF Can(x' = 2, 1) THEN x' ELSE 9`,
+])('what is not supported is an error, and no verdict: %s', (definitions) => {
+  expect(exitCodeOf(definitions)).toBe(75);
+});

@@ -20,6 +20,7 @@ import {
   isReadAlike,
   type Meaning,
   meaningOf,
+  usedIn,
 } from './context.ts';
 import {
   argumentsForEnabled,
@@ -228,12 +229,6 @@ export function compileCallLocal(
     default:
       return fail(`${local.name} is not an operator`, context);
   }
-}
-
-/** An operator argument has the names of the place where it is written, and the states of the place where it is used. */
-function usedIn(user: Context, defining: Context): Context {
-  const { out, reading, assigned, initial, owner, isInEnabled } = user;
-  return { ...defining, out, reading, assigned, initial, owner, isInEnabled };
 }
 
 /** Applies an operator argument that is known statically. */

@@ -40,12 +40,13 @@ export function compose(expr: Composition, context: Context, path: Path, then: C
   out.push(`const ${start} = ${all('s')}, ${wanted} = ${all('p')}, ${codes} = S.slice();`, 'try {');
   const none = path.assigned.map((): Assignment => 'no');
   const inside: Path = { ...path, open: false, leaf: undefined };
+  const { bindings, shifts } = context;
   const afterSecond: Continuation = {
     small: then.small,
     emit: (deeper, last) => {
       deeper.out.push('{', `const ${end} = ${all('p')};`, registers(start, codes, end));
       const assigned = last.assigned.map((how): Assignment => (how === 'no' ? 'no' : 'yes'));
-      then.emit({ ...deeper, assigned, bindings: context.bindings }, { ...last, assigned });
+      then.emit({ ...deeper, assigned, bindings, shifts }, { ...last, assigned });
       deeper.out.push(registers(between, codesBetween, end), '}');
     },
   };
@@ -63,7 +64,7 @@ export function compose(expr: Composition, context: Context, path: Path, then: C
         `const ${between} = ${all('p')}, ${codesBetween} = ${between}.map(stateCode);`,
         registers(between, codesBetween, wanted),
       );
-      const at = { ...deeper, assigned: known, bindings: context.bindings };
+      const at = { ...deeper, assigned: known, bindings, shifts: (shifts ?? 0) + 1 };
       builder.action(second, at, { ...inside, assigned: known }, afterSecond);
       deeper.out.push(registers(start, codes, between), '}');
     },

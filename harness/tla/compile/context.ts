@@ -76,6 +76,8 @@ export interface Context {
   readonly initial: boolean;
   /** Set inside ENABLED, where only the existence of a successor matters. */
   readonly isInEnabled?: boolean | undefined;
+  /** How often the next state has become the current one, as for a primed ENABLED or the second action of a composition. */
+  readonly shifts?: number | undefined;
   /** Inside a recursive function that is evaluated as an action: the target of its recursive calls. */
   readonly ownRule?: OwnRule;
   /** Inside an instance's ENABLED: that instance, whose primed variables are separate variables. */
@@ -194,11 +196,18 @@ export function primed(context: Context): Context {
   return context.reading === 'next' ? context : { ...context, reading: 'next' };
 }
 
+/** A definition or an argument has the names of the place where it is written, and the states of the place where it is used. */
+export function usedIn(user: Context, defining: Context): Context {
+  const { out, reading, assigned, initial, owner, isInEnabled, shifts } = user;
+  return { ...defining, out, reading, assigned, initial, owner, isInEnabled, shifts };
+}
+
 /** Whether a name has the same value here as where it is bound. */
 export function isReadAlike(
   { context: defining, level }: { readonly context: Context; readonly level: Level },
-  { reading, owner, isInEnabled }: Context,
+  { reading, owner, isInEnabled, shifts }: Context,
 ): boolean {
+  if (level >= 1 && shifts !== defining.shifts) return false;
   if (level >= 2 && isInEnabled && !defining.isInEnabled) return false;
   if (defining.owner !== owner && (reading === 'next' || level >= 2)) return false;
   return reading === defining.reading || (level === 0 && owner === undefined);

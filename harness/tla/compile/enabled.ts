@@ -18,6 +18,7 @@ export function enabledIn(
     initial: false,
     isInEnabled: true,
     owner: own,
+    shifts: context.reading === 'next' ? (context.shifts ?? 0) + 1 : context.shifts,
   });
   const all = Array.from({ length: assembly.width }, (_, i) => i);
   const path: Path = {

@@ -1,6 +1,6 @@
 /** Compiles references to names: variables in either state, parameters, bound names and LET definitions. */
 import type { Local } from '../semantics/ir.ts';
-import { type Context, fail, isReadAlike, type Meaning, meaningOf } from './context.ts';
+import { type Context, fail, isReadAlike, type Meaning, meaningOf, usedIn } from './context.ts';
 
 export function readVariable(index: number, context: Context): string {
   if (context.reading === 'current') return `s${index}`;
@@ -22,14 +22,7 @@ function readMeaning(meaning: Meaning, context: Context): string {
     case 'named':
       if (meaning.current !== undefined && isReadAlike(meaning, context))
         return readMeaning(meaning.current, context);
-      return context.builder.expr(meaning.expr, {
-        ...meaning.context,
-        out: context.out,
-        reading: context.reading,
-        assigned: context.assigned,
-        owner: context.owner,
-        isInEnabled: context.isInEnabled,
-      });
+      return context.builder.expr(meaning.expr, usedIn(context, meaning.context));
     case 'function':
     case 'operator':
     case 'operatorArgument':

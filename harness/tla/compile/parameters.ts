@@ -45,7 +45,8 @@ export function nameOnce(expr: Expr, context: Context): Meaning | undefined {
     const meaning = behind(expr.local, context);
     return meaning.kind === 'js' || meaning.kind === 'lazy' ? meaning : undefined;
   }
-  if (levelHere(expr, context) >= 2) return undefined;
+  // In Init, the operator may assign the variables that its argument reads.
+  if (levelHere(expr, context) >= (context.initial ? 1 : 2)) return undefined;
   const name = context.builder.fresh('v');
   const inner = block(context);
   const js = context.builder.expr(expr, inner);

@@ -135,10 +135,28 @@ export function references(module: Module): Identifier[] {
     else if (unit.kind === 'module') {
       nested.add(unit.name);
       found.push(...references(unit));
-    }
+    } else found.push(...instancesIn(unit));
   };
   for (const unit of module.units) visit(unit);
   return found.filter(({ name }) => !nested.has(name));
+}
+
+const instances = new WeakMap<Unit, readonly Identifier[]>();
+
+/** The modules that the LETs of a unit instantiate. */
+function instancesIn(unit: Unit): readonly Identifier[] {
+  const known = instances.get(unit);
+  if (known !== undefined) return known;
+  const found: Identifier[] = [];
+  // Any node or list of the syntax tree. Only `kind` is read without a test.
+  const nodes: Unit[] = [unit];
+  for (const node of nodes) {
+    if (node.kind === 'moduleDefinition') found.push(node.instance.module);
+    for (const part of Object.values(node))
+      if (typeof part === 'object' && part !== null && !('endColumn' in part)) nodes.push(part);
+  }
+  instances.set(unit, found);
+  return found;
 }
 
 /** The modules that are part of the language's tools: a file of the same name does not replace them. */

@@ -44,3 +44,32 @@ test.each([
 ])('what is not supported is an error, and no verdict: %s', (definitions) => {
   expect(exitCodeOf(definitions)).toBe(75);
 });
+
+test('an argument in Init reads what the operator assigns', () => {
+  expect(exitCodeOf(String.raw`Value == x'  F(e) == x \in 0..3 /\ y = e`, 'F(x + 0)')).toBe(0);
+});
+
+test('a value under a primed ENABLED is that of the next state', () => {
+  const module = String.raw`EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Next == x' = (x + 1) % 4
+Stays == [][LET low == x < 2 IN low => (ENABLED (low /\ Next))']_x`;
+  expect(run(module, 'INIT Init NEXT Next PROPERTY Stays').exitCode).toBe(13);
+});
+
+test('a module is found that only a LET instantiates', () => {
+  const module = 'VARIABLE x\nInit == x = TRUE\nNext == LET I == INSTANCE Switch IN I!Flip';
+  const result = run(module, 'INIT Init NEXT Next', { Switch: "VARIABLE x\nFlip == x' = ~x" });
+  expect([result.exitCode, result.distinct]).toEqual([0, 2]);
+});
+
+// TLC 1.7.4 has no composition. This follows from substituting the definition.
+test('each action of a composition reads a value in its own state', () => {
+  const module = String.raw`EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Next == LET more == (x + 1) % 4 IN (x' = more) \cdot (x' = more)
+Even == x % 2 = 0`;
+  expect(run(module, 'INIT Init NEXT Next INVARIANT Even').exitCode).toBe(0);
+});

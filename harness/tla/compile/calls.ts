@@ -38,6 +38,9 @@ import {
 } from './parameters.ts';
 import { isPure } from './purity.ts';
 
+/** A recursive LET operator is compiled once for each state in which it is read. */
+const shiftsMax = 8;
+
 export function compileConstant(
   expr: Extract<Expr, { kind: 'constant' }>,
   context: Context,
@@ -65,7 +68,8 @@ export function compileCall(
     const direct = directNatives.get(`${definition.module}!${definition.name}`);
     return `${direct ?? builder.constant(native.apply)}(${values.join(', ')})`;
   }
-  const actions = argumentsForEnabled({ body: definition.body(), context }, args, context);
+  const callee = { parameters: definition.parameters, body: definition.body(), context };
+  const actions = argumentsForEnabled(callee, args, context);
   if (definition.recursive && actions.some(isFormula)) return refuseAction(definition, context);
   const isInPlace =
     mustInline(definition) ||
@@ -216,6 +220,11 @@ export function compileCallLocal(
         return `${meaning.js}(${passAll(args, context)})`;
       }
       if (meaning.redefine !== undefined) {
+        if ((context.shifts ?? 0) > shiftsMax)
+          return fail(
+            `the recursion of ${local.name} looks more than ${shiftsMax} steps ahead`,
+            context,
+          );
         const again = meaningOf(meaning.redefine(context), local);
         return compileCallLocal(local, args, bind(context, local, again));
       }

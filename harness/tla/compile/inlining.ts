@@ -14,7 +14,7 @@ import { parts } from '../semantics/walk.ts';
 import { freeLocals } from './analysis.ts';
 import { type Context, findMeaning, type Meaning } from './context.ts';
 import { ranksIn } from './level-here.ts';
-import { hasEnabled } from './purity.ts';
+import { calledBy, hasEnabled } from './purity.ts';
 
 /**
  * A definition that primes a parameter (`Inc(v) == v' = v + 1`) is not a function of values. It is inlined, with the
@@ -110,24 +110,71 @@ function primesIn(body: Expr, context: Context): boolean {
   return [...freeLocals(body)].some((local) => isPriming(findMeaning(context, local)));
 }
 
+interface Callee {
+  readonly parameters: readonly Local[];
+  readonly body: Expr;
+  /** It has the LET operators that the body may call. */
+  readonly context: Context;
+}
+
 /**
- * The action-level arguments, if the operator may use them under ENABLED, as `Can(A) == ENABLED A` does. They then refer
- * to another next state, so they cannot be passed as values. `defining` has the LET operators that the body may call.
+ * The action-level arguments that the operator may use under ENABLED, as `Can(A) == ENABLED A` does. There they refer to
+ * another next state, so they cannot be passed as values.
  */
 export function argumentsForEnabled(
-  { body, context: defining }: { readonly body: Expr; readonly context: Context },
+  callee: Callee,
   args: readonly Argument[],
   context: Context,
 ): readonly Argument[] {
-  if (args.length === 0) return [];
+  if (args.length === 0 || !usesEnabled(callee)) return [];
+  return args.filter(
+    (argument, i) =>
+      argumentRank(argument, ranksIn(context)).level === 2 && entersEnabled(callee, i, new Set()),
+  );
+}
+
+function usesEnabled({ body, context }: Pick<Callee, 'body' | 'context'>): boolean {
   const bodies = new Set([body]);
   for (const each of bodies) {
-    if (hasEnabled(each))
-      return args.filter((argument) => argumentRank(argument, ranksIn(context)).level === 2);
+    if (hasEnabled(each)) return true;
     for (const local of freeLocals(each)) {
-      const meaning = findMeaning(defining, local);
+      const meaning = findMeaning(context, local);
       if (meaning?.kind === 'operator') bodies.add(meaning.body);
     }
   }
-  return [];
+  return false;
+}
+
+/** Whether this parameter may occur under an ENABLED. `seen` has the parameters that were followed already. */
+function entersEnabled(
+  { parameters, body, context }: Callee,
+  index: number,
+  seen: Set<Local>,
+): boolean {
+  const local = parameters[index];
+  if (local === undefined || seen.has(local)) return false;
+  seen.add(local);
+  const enters = (expr: Expr): boolean => {
+    if (!freeLocals(expr).has(local)) return false;
+    if (expr.kind === 'builtin' && expr.name === 'ENABLED') return true;
+    const args: readonly Argument[] = 'args' in expr ? expr.args : [];
+    // Here the parameter may get another name.
+    if (expr.kind === 'let' || args.some(isOperatorArgument))
+      return usesEnabled({ body: expr, context });
+    const callee = calleeOf(expr, context);
+    const isPassed = (argument: Argument, i: number): boolean =>
+      callee !== undefined &&
+      freeLocals(argument as Expr).has(local) &&
+      entersEnabled(callee, i, seen);
+    return args.some(isPassed) || parts(expr).some(enters);
+  };
+  return enters(body);
+}
+
+function calleeOf(expr: Expr, context: Context): Callee | undefined {
+  const meaning = expr.kind === 'callLocal' ? findMeaning(context, expr.local) : undefined;
+  if (meaning?.kind === 'operator') return meaning;
+  const [definition] = calledBy(expr);
+  if (definition === undefined || definition.native !== undefined) return undefined;
+  return { parameters: definition.parameters, body: definition.body(), context };
 }

@@ -1,12 +1,23 @@
 /** Parameter passing: by name, by value, or by thunks that are evaluated on first use. */
+
 import { type Argument, type Expr, isOperatorArgument, type Local } from '../semantics/ir.ts';
-import { isCheap, isHoistable } from './analysis.ts';
-import { bind, block, type Context, isReadAlike, type Meaning, meaningOf } from './context.ts';
+import { freeLocals, isCheap, isHoistable } from './analysis.ts';
+import {
+  bind,
+  block,
+  type Context,
+  isReadAlike,
+  type Meaning,
+  meaningOf,
+  usedIn,
+} from './context.ts';
 import { levelHere, named } from './level-here.ts';
 import { force } from './names.ts';
 import { peek } from './peek.ts';
+import { isPure } from './purity.ts';
+import { readsOf } from './reads.ts';
 
-/** Binds parameters by name: each argument keeps its own context, and is computed at most once in each state. */
+/** Binds parameters by name: each argument keeps its own context, and `nameOnce` decides whether its value is cached. */
 export function bindArguments(
   parameters: readonly Local[],
   args: readonly Argument[],
@@ -45,14 +56,29 @@ export function nameOnce(expr: Expr, context: Context): Meaning | undefined {
     const meaning = behind(expr.local, context);
     return meaning.kind === 'js' || meaning.kind === 'lazy' ? meaning : undefined;
   }
-  // In Init, the operator may assign the variables that its argument reads.
-  if (levelHere(expr, context) >= (context.initial ? 1 : 2)) return undefined;
+  const level = levelHere(expr, context);
+  if (level >= 2 || (level === 1 && context.initial && isUnsettled(expr, context)))
+    return undefined;
   const name = context.builder.fresh('v');
   const inner = block(context);
   const js = context.builder.expr(expr, inner);
   if (isHoistable(expr) && inner.out.length === 0) return { kind: 'js', js };
   context.out.push(`let ${name} = ${thunk(js, inner.out)};`);
   return { kind: 'lazy', js: name };
+}
+
+/** In Init: whether an argument may change its value within the operator, which can assign the variables that it reads. */
+function isUnsettled(expr: Expr, context: Context): boolean {
+  const { assigned } = context;
+  if (!assigned?.includes('no')) return false;
+  if (!isPure(expr) || [...readsOf([expr], 'next').next].some((i) => assigned[i] === 'no'))
+    return true;
+  return [...freeLocals(expr)].some((local) => {
+    const meaning = behind(local, context);
+    if (meaning.kind === 'named')
+      return isUnsettled(meaning.expr, usedIn(context, meaning.context));
+    return meaning.kind === 'operator' || meaning.kind === 'operatorArgument';
+  });
 }
 
 /** Resolves a name through any aliases. */

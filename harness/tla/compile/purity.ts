@@ -75,7 +75,7 @@ function callsAnyOf(natives: ReadonlySet<string>): Test {
 }
 
 /** The definitions in effect for the operator that is applied here, and for those that are passed to it. */
-function calledBy(expr: Argument, called: Definition[] = []): Definition[] {
+export function calledBy(expr: Argument, called: Definition[] = []): Definition[] {
   let named: Definition | undefined;
   if (expr.kind === 'call' || expr.kind === 'operatorDefinition') named = expr.definition;
   if (expr.kind === 'constant' || expr.kind === 'operatorConstant')

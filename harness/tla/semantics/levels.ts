@@ -202,15 +202,18 @@ function raisingOf(
 function letRanks(visit: Visit, definitions: readonly LetDefinition[], outside: Ranks): Ranks {
   const known = new Map<Local, Rank>();
   const unfinished: Rank = { level: 0 };
+  const running: Local[] = [];
   const reread = new Set<Local>();
   const inside: Ranks = (local) => {
     const rank = known.get(local);
-    if (rank === unfinished) reread.add(local);
+    if (rank === unfinished && local !== running.at(-1)) reread.add(local);
     if (rank !== undefined) return rank;
     const definition = definitions.find((each) => each.local === local);
     if (definition === undefined) return outside(local);
     const { size } = known.set(local, unfinished);
+    running.push(local);
     const found = operatorRank(visit, definition, inside);
+    running.pop();
     // The ranks that were computed meanwhile may rest on the unfinished one.
     if (found.level > 0 && reread.has(local))
       for (const later of [...known.keys()].slice(size)) known.delete(later);

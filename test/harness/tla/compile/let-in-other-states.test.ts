@@ -13,6 +13,7 @@ Same == x = y`;
 }
 
 const cases = {
+  'an action beside an ENABLED in a recursion': String.raw`RECURSIVE All(_, _)  All(n, b) == IF n = 0 THEN b ELSE ENABLED (x' = 0) /\ All(n - 1, b)  Value == IF All(2, x' > 0) THEN x' ELSE 0`,
   'an action that is passed to ENABLED': `Can(p) == ENABLED p\nValue == IF Can(x' = 2) THEN x' ELSE 9`,
   'an action that is passed on to ENABLED': `Value == LET Can(p) == ENABLED p  May(p) == Can(p) IN IF May(x' = 2) THEN x' ELSE 9`,
   'an argument that ENABLED has read': String.raw`F(v) == IF ENABLED (x' = 2 /\ v = 2) THEN v ELSE 9  Value == F(x' + 0)`,

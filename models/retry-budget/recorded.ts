@@ -23,9 +23,9 @@ export const recorded = {
     "a front uses a fixed timeout instead of its caller's deadline": 36,
     "retries have no budget": 1,
     "a call that is not idempotent is retried after a timeout": 2,
-    "a timeout is reported as a definite failure": 1,
+    "a timeout is reported as a definite failure": 2,
     "cancellation is not propagated": 1,
     "the backoff has no jitter": "soak",
-    "a hedge is not paid from the budget": 1,
+    "a hedge is not paid from the budget": 2,
   },
 };

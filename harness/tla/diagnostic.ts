@@ -68,6 +68,9 @@ export class FormatError extends TypeError {
 /** A built-in operator rejected its arguments. TLC has a different exit code for this than for other errors. */
 export class OperatorError extends EvaluationError {}
 
+/** A variable was read before it was assigned. */
+export class UnassignedError extends EvaluationError {}
+
 /** A state in which some variable has no value. */
 export class IncompleteError extends EvaluationError {}
 

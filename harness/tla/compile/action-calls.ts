@@ -7,7 +7,7 @@ import { test } from './assignment.ts';
 import { bind, block, type Context, type Continuation, meaningOf, type Path } from './context.ts';
 import { levelHere, named } from './level-here.ts';
 import { bindArguments, bindingsInside, nameOnce } from './parameters.ts';
-import { callRecursive, canCall } from './recursion.ts';
+import { callRecursive, isTest } from './recursion.ts';
 import { splits } from './splits.ts';
 
 export function callAction(
@@ -28,15 +28,15 @@ export function callAction(
     emit: (deeper, next) => then.emit({ ...deeper, bindings: context.bindings }, next),
   };
   if (definition.recursive) {
-    if (!canCall(expr.args)) return test(expr, context, path, then);
     const { parameters, id } = definition;
     const call = {
       id: `d${id}`,
       parameters,
       body: definition.body(),
-      bindings: undefined,
+      defining: { ...context, bindings: undefined, recursions: undefined },
       args: expr.args,
     };
+    if (isTest(call)) return test(expr, context, path, then);
     return callRecursive(call, context, { ...path, label }, back);
   }
   const inner = bindArguments(definition.parameters, expr.args, context);
@@ -92,16 +92,9 @@ export function localAction(
     );
   }
   if (expr.kind === 'callLocal' && meaning.kind === 'operator' && meaning.recursive) {
-    if (!canCall(expr.args) || !splits(meaning.body, context.initial))
-      return test(expr, context, path, then);
-    const { parameters, body } = meaning;
-    const call = {
-      id: `l${expr.local.id}`,
-      parameters,
-      body,
-      bindings: meaning.context.bindings,
-      args: expr.args,
-    };
+    const { js, parameters, body } = meaning;
+    const call = { id: js, parameters, body, defining: meaning.context, args: expr.args };
+    if (isTest(call) || !splits(body, context.initial)) return test(expr, context, path, then);
     return callRecursive(call, context, path, back);
   }
   if (

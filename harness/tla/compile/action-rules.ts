@@ -17,7 +17,7 @@ import {
   type Path,
 } from './context.ts';
 import { bindArguments, thunk } from './parameters.ts';
-import { callRecursive, canCall } from './recursion.ts';
+import { callRecursive, isTest } from './recursion.ts';
 import { type FunctionRule, ruleOf, splits } from './splits.ts';
 
 type Application = Extract<Expr, { kind: 'index' }>;
@@ -50,14 +50,15 @@ export function applyRule(
     context.builder.action(body, inner, { ...path, open: false }, backTo(context, then));
     return;
   }
-  if (!canCall([expr.argument])) return test(expr, context, path, then);
+  if (isTest({ args: [expr.argument], body, defining: inside }))
+    return test(expr, context, path, then);
   // Where the function is not applied, it is an ordinary value.
   const value = block(inside);
   const name = context.builder.fresh('v');
   const js = context.builder.expr(rule, value);
   context.out.push(`let ${name} = ${thunk(js, value.out)};`);
-  const { bindings } = bind(inside, rule.self, { kind: 'lazy', js: name });
-  const own: OwnRule = { self: rule.self, parameter, body, domain, bindings };
+  const withSelf = bind(inside, rule.self, { kind: 'lazy', js: name });
+  const own: OwnRule = { self: rule.self, parameter, body, domain, defining: withSelf };
   callRule(own, expr, { ...context, ownRule: own }, path, then);
 }
 
@@ -82,7 +83,7 @@ function callRule(
     id: `f${rule.self.id}`,
     parameters: [rule.parameter],
     body: rule.body,
-    bindings: rule.bindings,
+    defining: rule.defining,
     args: [{ kind: 'local', local, span: local.span } as const],
   };
   callRecursive(call, bindJs(context, local, argument), path, backTo(context, then));

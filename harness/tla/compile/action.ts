@@ -70,8 +70,11 @@ export function compileAction(expr: Expr, context: Context, path: Path, then: Co
     case 'case':
       return caseAction(expr, here, path, then);
     case 'let':
-      return compileLet(expr, here, (inner) =>
-        context.builder.action(expr.body, { ...inner, out: context.out }, path, then),
+      return compileLet(
+        expr,
+        here,
+        (inner) => context.builder.action(expr.body, { ...inner, out: context.out }, path, then),
+        true,
       );
     case 'call':
       return callAction(expr, here, path, then);

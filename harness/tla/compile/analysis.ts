@@ -165,7 +165,8 @@ function computeStrict(expr: Expr): ReadonlySet<Local> {
       return new Set([expr.local]);
     case 'builtin':
       if (['/\\', '\\/', '=>'].includes(expr.name)) return union(expr.args.slice(0, 1));
-      return expr.name === 'ENABLED' || expr.name === '\\cdot' ? noLocals : union(expr.args);
+      // These operators evaluate their operands in other states.
+      return ["'", 'ENABLED', '\\cdot'].includes(expr.name) ? noLocals : union(expr.args);
     case 'and':
     case 'or':
       return union(expr.items.slice(0, 1));

@@ -95,7 +95,7 @@ function seeThrough(expr: Expr, context: Context): readonly [Expr, Context] {
  * although it compares other expressions. Inside ENABLED it compares these too.
  */
 function valueName(expr: Expr, context: Context): string | undefined {
-  if (context.isInEnabled === true) return undefined;
+  if (context.enabledDepth !== undefined) return undefined;
   switch (expr.kind) {
     case 'constant':
       return expr.args.length === 0 && expr.constant.definition === undefined

@@ -11,7 +11,9 @@ import {
 import { definitionLevel } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import type { Span } from '../syntax/ast.ts';
-import { isBoolean, lazyParameters } from './analysis.ts';
+import { lazyParameters } from './analysis.ts';
+import { forget } from './assignment.ts';
+import { passByName, passEach } from './by-name.ts';
 import {
   bind,
   block,
@@ -22,13 +24,8 @@ import {
   meaningOf,
   usedIn,
 } from './context.ts';
-import {
-  argumentsForEnabled,
-  definitionOf,
-  givesPriming,
-  isPriming,
-  mustInline,
-} from './inlining.ts';
+import { argumentsByName, definitionOf, inlinedIn, isPriming, mustInline } from './inlining.ts';
+import { closureOf } from './names.ts';
 import {
   bindArguments,
   bindingsInside,
@@ -37,9 +34,6 @@ import {
   passArgument,
 } from './parameters.ts';
 import { isPure } from './purity.ts';
-
-/** A recursive LET operator is compiled once for each state in which it is read. */
-const shiftsMax = 8;
 
 export function compileConstant(
   expr: Extract<Expr, { kind: 'constant' }>,
@@ -68,30 +62,21 @@ export function compileCall(
     const direct = directNatives.get(`${definition.module}!${definition.name}`);
     return `${direct ?? builder.constant(native.apply)}(${values.join(', ')})`;
   }
-  const callee = { parameters: definition.parameters, body: definition.body(), context };
-  const actions = argumentsForEnabled(callee, args, context);
-  if (definition.recursive && actions.some(isFormula)) return refuseAction(definition, context);
-  const isInPlace =
-    mustInline(definition) ||
-    (!definition.recursive && (actions.length > 0 || givesPriming(args, context)));
-  if (isInPlace) return inlineCall(definition, args, context);
+  if (mustInline(definition)) return inlineCall(definition, args, context);
   const lazy = lazyParameters(definition);
+  const callee = { body: definition.body(), context, recursive: definition.recursive, lazy };
+  const byName = argumentsByName(callee, args, context);
+  if (byName.length > 0) {
+    const inlined = definition.recursive ? undefined : inlinedIn(context);
+    if (inlined !== undefined) return inlineCall(definition, args, inlined);
+  }
   const keepsState = lazy.includes(true) && !changesRegisters(definition, args);
   const passed = args.map((argument, i) =>
-    passArgument(argument, lazy[i] ?? false, context, keepsState),
+    byName[i] === undefined
+      ? passArgument(argument, lazy[i] ?? false, context, keepsState)
+      : passByName(argument, definition.parameters[i] as Local, context),
   );
-  return `${builder.definition(definition, context)}(${passed.join(', ')})`;
-}
-
-function isFormula(argument: Argument): boolean {
-  return !isOperatorArgument(argument) && isBoolean(argument);
-}
-
-function refuseAction({ name }: Definition | Local, context: Context): string {
-  return fail(
-    `an action as an argument of ${name}, which is recursive and uses ENABLED, is not supported`,
-    context,
-  );
+  return `${builder.definition(definition, context, byName)}(${passed.join(', ')})`;
 }
 
 /** Whether the call may evaluate an argument in another state, as a composition of actions does. */
@@ -144,10 +129,16 @@ export function compileArgument(argument: Argument, context: Context): string {
     }
     case 'operatorLocal': {
       const meaning = meaningOf(context, argument.local);
-      if (meaning.kind === 'operator' && !isReadAlike(meaning, context))
-        return closure(meaning.parameters, context, (inner, args) =>
+      if (
+        meaning.kind === 'byName' ||
+        (meaning.kind === 'operator' && !isReadAlike(meaning, context))
+      ) {
+        const { arity, span } = argument.local;
+        const parameters = Array.from({ length: arity }, () => makeLocal('', 0, span));
+        return closure(parameters, context, (inner, args) =>
           compileCallLocal(argument.local, args, inner),
         );
+      }
       if (meaning.kind === 'function' || meaning.kind === 'operator') return meaning.js;
       if (meaning.kind === 'operatorArgument')
         return compileArgument(meaning.argument, usedIn(context, meaning.context));
@@ -209,35 +200,35 @@ export function compileCallLocal(
   switch (meaning.kind) {
     case 'function':
       return `${meaning.js}(${passAll(args, context)})`;
-    case 'operator': {
-      const actions = argumentsForEnabled(meaning, args, context);
-      if (meaning.recursive && actions.some(isFormula)) return refuseAction(local, context);
-      if (
-        isReadAlike(meaning, context) &&
-        (meaning.recursive ||
-          !(actions.length > 0 || isPriming(meaning) || givesPriming(args, context)))
-      ) {
-        return `${meaning.js}(${passAll(args, context)})`;
-      }
-      if (meaning.redefine !== undefined) {
-        if ((context.shifts ?? 0) > shiftsMax)
-          return fail(
-            `the recursion of ${local.name} looks more than ${shiftsMax} steps ahead`,
-            context,
-          );
-        const again = meaningOf(meaning.redefine(context), local);
-        return compileCallLocal(local, args, bind(context, local, again));
-      }
-      return context.builder.expr(meaning.body, {
-        ...context,
-        bindings: bindingsInside(meaning.context, meaning.parameters, args, context),
-      });
-    }
+    case 'byName':
+      return `${closureOf(meaning, context)}(${args.map((each) => passByName(each, local, context))})`;
+    case 'operator':
+      return callOperator(meaning, args, context);
     case 'operatorArgument':
       return applyArgument(meaning, args, context, local.span);
     default:
       return fail(`${local.name} is not an operator`, context);
   }
+}
+
+function callOperator(
+  operator: Extract<Meaning, { kind: 'operator' }>,
+  args: readonly Argument[],
+  context: Context,
+): string {
+  const { parameters, body, level, recursive } = operator;
+  const primes = !recursive && isPriming(operator);
+  const byName = argumentsByName({ ...operator, primes }, args, context);
+  if (!primes && byName.length === 0 && isReadAlike(operator, context))
+    return `${operator.js}(${passAll(args, context)})`;
+  const inlined = recursive ? undefined : inlinedIn(context);
+  if (inlined !== undefined) {
+    const bindings = bindingsInside(operator.context, parameters, args, inlined);
+    return context.builder.expr(body, { ...inlined, bindings });
+  }
+  if (context.assigned !== undefined && (level >= 2 || context.reading === 'next'))
+    forget(context, context.assigned);
+  return `${operator.variant(context, byName)}(${passEach(parameters, args, byName, context)})`;
 }
 
 /** Applies an operator argument that is known statically. */
@@ -252,6 +243,11 @@ function applyArgument(
     const defining = usedIn(context, meaning.context);
     return `${compileArgument(argument, defining)}(${passAll(args, context)})`;
   }
+  if (argument.kind === 'operatorBuiltin')
+    return context.builder.expr(
+      { kind: 'builtin', name: argument.name, args: args as Expr[], span },
+      context,
+    );
   // The arguments belong to the caller's context, the operator to its own.
   const inside = (parameters: readonly Local[]): Context => ({
     ...context,

@@ -79,7 +79,12 @@ export function isComposed(expr: Composition, context: Context): string {
   if (context.reading === 'next') return fail('A \\cdot B cannot be primed', context);
   const { variables } = context.builder;
   const found = context.builder.fresh('t');
-  const inner = block({ ...context, reading: 'current', initial: false, isInEnabled: true });
+  const inner = block({
+    ...context,
+    reading: 'current',
+    initial: false,
+    enabledDepth: (context.enabledDepth ?? 0) + 1,
+  });
   const assigned = variables.map((): Assignment => 'yes');
   compose(
     expr,

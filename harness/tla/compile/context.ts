@@ -36,6 +36,13 @@ export type Meaning =
       /** The level, taking the bindings of its names into account (level-here.ts). */
       readonly level: Level;
     }
+  /** A parameter that holds a closure for each reading (by-name.ts). */
+  | {
+      readonly kind: 'byName';
+      readonly js: string;
+      readonly level: Level;
+      readonly owner: Owner | undefined;
+    }
   /** An operator that JavaScript can call. */
   | { readonly kind: 'function'; readonly js: string }
   /** A LET operator or operator parameter: called through `js`, or compiled again under a prime. */
@@ -48,14 +55,17 @@ export type Meaning =
       readonly level: Level;
       /** A recursive operator cannot be inlined. */
       readonly recursive: boolean;
-      /** Defines a recursive operator again, as it is read in this context, and returns the context with that binding. */
-      redefine?: (context: Context) => Context;
+      /** The name of a function like `js` that is right in any states, for the caller's reading and owner. */
+      readonly variant: (caller: Context, byName: ByName) => string;
     }
   | {
       readonly kind: 'operatorArgument';
       readonly argument: OperatorArgument;
       readonly context: Context;
     };
+
+/** For each argument of a call: its level if it is passed by name. Empty if none is. */
+export type ByName = readonly (Level | undefined)[];
 
 /** Bindings, innermost first. */
 export interface Bindings {
@@ -74,8 +84,10 @@ export interface Context {
   readonly assigned: readonly Assignment[] | undefined;
   /** Compiling Init: variables themselves are assigned, not their primes. */
   readonly initial: boolean;
-  /** Set inside ENABLED, where only the existence of a successor matters. */
-  readonly isInEnabled?: boolean | undefined;
+  /** The number of enclosing ENABLEDs and tested compositions. Each has a next state of its own. */
+  readonly enabledDepth?: number | undefined;
+  /** Inside an inlined call: how many more calls may be inlined in it. */
+  readonly inlining?: { left: number } | undefined;
   /** How often the next state has become the current one, as for a primed ENABLED or the second action of a composition. */
   readonly shifts?: number | undefined;
   /** Inside a recursive function that is evaluated as an action: the target of its recursive calls. */
@@ -92,7 +104,7 @@ export interface OwnRule {
   readonly parameter: Local;
   readonly body: Expr;
   readonly domain: string;
-  readonly bindings: Bindings | undefined;
+  readonly defining: Context;
 }
 
 export type Assignment = 'no' | 'yes' | 'unchanged';
@@ -127,6 +139,8 @@ export interface Continuation {
 
 /** The recursive actions reachable from one call. All code compiled for that call shares this object. */
 export interface Recursions {
+  /** The context of that call. */
+  readonly start: Context;
   /** For each action and initial assignment pattern: the function's name, and its final patterns by number. */
   readonly ends: Map<
     string,
@@ -150,7 +164,11 @@ export interface Builder {
   /** Inside an instance's ENABLED: the register of the instance variable that the expression stands for. */
   ownVariable(expr: Expr, context: Context): number | undefined;
   /** The name of the function that computes a definition. */
-  definition(definition: Definition, context: Pick<Context, 'reading' | 'owner'>): string;
+  definition(
+    definition: Definition,
+    context: Pick<Context, 'reading' | 'owner'>,
+    byName?: ByName,
+  ): string;
   /** A constant of the program. */
   constant(value: unknown): string;
   value(value: Value): string;
@@ -198,17 +216,22 @@ export function primed(context: Context): Context {
 
 /** A definition or an argument has the names of the place where it is written, and the states of the place where it is used. */
 export function usedIn(user: Context, defining: Context): Context {
-  const { out, reading, assigned, initial, owner, isInEnabled, shifts } = user;
-  return { ...defining, out, reading, assigned, initial, owner, isInEnabled, shifts };
+  const { out, reading, assigned, initial, owner, enabledDepth, shifts, inlining } = user;
+  return { ...defining, out, reading, assigned, initial, owner, enabledDepth, shifts, inlining };
+}
+
+/** A context for code that may run in any states, and so uses no cached value that depends on a variable. */
+export function inAnyState(context: Context): Context {
+  return { ...context, assigned: undefined, shifts: (context.shifts ?? 0) + 1 };
 }
 
 /** Whether a name has the same value here as where it is bound. */
 export function isReadAlike(
   { context: defining, level }: { readonly context: Context; readonly level: Level },
-  { reading, owner, isInEnabled, shifts }: Context,
+  { reading, owner, enabledDepth, shifts }: Context,
 ): boolean {
   if (level >= 1 && shifts !== defining.shifts) return false;
-  if (level >= 2 && isInEnabled && !defining.isInEnabled) return false;
+  if (level >= 2 && enabledDepth !== defining.enabledDepth) return false;
   if (defining.owner !== owner && (reading === 'next' || level >= 2)) return false;
   return reading === defining.reading || (level === 0 && owner === undefined);
 }

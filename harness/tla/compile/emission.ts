@@ -1,5 +1,5 @@
 /** The code at the end of a path: it passes a complete next state to the sink, and records it if steps are memoized. */
-import { EvaluationError, IncompleteError } from '../diagnostic.ts';
+import { IncompleteError, UnassignedError } from '../diagnostic.ts';
 import type { Definition } from '../semantics/ir.ts';
 import type { Assembly } from './assembly.ts';
 import type { Assignment, Context, Label, Path } from './context.ts';
@@ -82,7 +82,7 @@ export class Emission {
   /** `loads` counts the loads of a current state. It is 0 in the initial predicate. */
   readonly unassigned = (index: number, loads: number): never => {
     const name = this.assembly.nameOf(index);
-    throw new EvaluationError(
+    throw new UnassignedError(
       loads === 0
         ? `The initial predicate reads ${name} before it has a value: its first occurrence must be ${name} = ... or ${name} \\in ...`
         : `The action reads ${name}' before it has a value: ${name}' = ... or ${name}' \\in ... must come first`,

@@ -16,7 +16,7 @@ export function enabledIn(
     ...context,
     reading: 'current',
     initial: false,
-    isInEnabled: true,
+    enabledDepth: (context.enabledDepth ?? 0) + 1,
     owner: own,
     shifts: context.reading === 'next' ? (context.shifts ?? 0) + 1 : context.shifts,
   });

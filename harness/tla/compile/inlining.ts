@@ -1,4 +1,4 @@
-/** Decides which operators are not functions of their arguments' values, and so must be inlined. */
+/** Decides which operators are not functions of their arguments' values, and so must be inlined or called by name. */
 
 import {
   type Argument,
@@ -9,12 +9,11 @@ import {
   type OperatorArgument,
 } from '../semantics/ir.ts';
 import { argumentRank } from '../semantics/levels.ts';
-import { resolveOverride } from '../semantics/override.ts';
 import { parts } from '../semantics/walk.ts';
-import { freeLocals } from './analysis.ts';
-import { type Context, findMeaning, type Meaning } from './context.ts';
+import { freeLocals, isCheap } from './analysis.ts';
+import { type ByName, type Context, findMeaning, type Meaning } from './context.ts';
 import { ranksIn } from './level-here.ts';
-import { calledBy, hasEnabled } from './purity.ts';
+import { calledBy, hasPart } from './purity.ts';
 
 /**
  * A definition that primes a parameter (`Inc(v) == v' = v + 1`) is not a function of values. It is inlined, with the
@@ -54,31 +53,37 @@ function primesNames(expr: Expr): boolean {
 }
 
 function primesHere(expr: Expr): boolean {
-  switch (expr.kind) {
-    case 'builtin':
-      return (expr.name === "'" || expr.name === 'UNCHANGED') && freeLocals(expr).size > 0;
-    case 'boxAction':
-    case 'angleAction':
-      return freeLocals(expr.subscript).size > 0;
-    case 'call':
-      return (
-        (freeLocals(expr).size > 0 && isInlined(expr.definition)) || expr.args.some(isInlinedName)
-      );
-    case 'callLocal':
-      return expr.args.some(isInlinedName);
-    default:
-      return false;
-  }
+  if (isPrimedName(expr)) return true;
+  if (!('args' in expr)) return false;
+  return (
+    (freeLocals(expr).size > 0 && calledBy(expr).some(primesParameter)) ||
+    expr.args.some(isPrimingName)
+  );
 }
 
-function isInlined(called: Definition): boolean {
-  const definition = resolveOverride(called);
-  return !('value' in definition) && mustInline(definition);
+function isPrimedName(expr: Expr): boolean {
+  if (expr.kind === 'boxAction' || expr.kind === 'angleAction')
+    return freeLocals(expr.subscript).size > 0;
+  return expr.kind === 'builtin' && primeNames.includes(expr.name) && freeLocals(expr).size > 0;
 }
 
-function isInlinedName(argument: Argument): boolean {
-  const definition = isOperatorArgument(argument) ? definitionOf(argument) : undefined;
-  return definition !== undefined && isInlined(definition);
+const primeNames = ["'", 'UNCHANGED'];
+const hasPrimedName = hasPart(isPrimedName);
+const passesOperator = hasPart((expr) => 'args' in expr && expr.args.some(isOperatorArgument));
+const hasEnabled = hasPart((expr) => expr.kind === 'builtin' && expr.name === 'ENABLED');
+const hasComposition = hasPart((expr) => expr.kind === 'builtin' && expr.name === '\\cdot');
+
+/**
+ * The level check rejects a recursive operator that primes a parameter, unless an operator argument does it.
+ */
+function primesParameter(definition: Definition): boolean {
+  if (!definition.recursive) return mustInline(definition);
+  return hasPrimedName(definition.body()) && passesOperator(definition.body());
+}
+
+function isPrimingName(argument: Argument): boolean {
+  if (argument.kind === 'operatorBuiltin') return primeNames.includes(argument.name);
+  return isOperatorArgument(argument) && calledBy(argument).some(primesParameter);
 }
 
 /** The definition behind an operator argument that names a definition or a constant. */
@@ -87,94 +92,96 @@ export function definitionOf(argument: OperatorArgument): Definition | undefined
   return argument.kind === 'operatorConstant' ? argument.constant.definition : undefined;
 }
 
-/** Whether a LET operator or an operator parameter may prime its arguments. */
+/** Whether a LET operator or an operator parameter may prime its arguments. An operator parameter also counts if it may put them under ENABLED or in a composition. */
 export function isPriming(meaning: Meaning | undefined): boolean {
   if (meaning?.kind === 'operator')
-    return !meaning.recursive && remembered(meaning, () => primesIn(meaning.body, meaning.context));
+    return remembered(meaning, () => someReached(meaning.body, meaning.context, primesNames));
   if (meaning?.kind !== 'operatorArgument') return false;
   return remembered(meaning, () => givesPriming([meaning.argument], meaning.context));
 }
 
-/** Whether one of the arguments is an operator that may prime its own arguments. */
-export function givesPriming(args: readonly Argument[], context: Context): boolean {
-  return args.some((argument) => {
-    if (argument.kind === 'lambda') return primesIn(argument.body, context);
-    if (argument.kind === 'operatorLocal') return isPriming(findMeaning(context, argument.local));
-    return isInlinedName(argument);
+/** Whether one of the arguments is an operator that may read its own arguments in other states. */
+function givesPriming(args: readonly Argument[], context: Context): boolean {
+  return args.filter(isOperatorArgument).some((argument) => {
+    if (argument.kind === 'operatorBuiltin')
+      return [...primeNames, 'ENABLED', '\\cdot'].includes(argument.name);
+    if (argument.kind === 'lambda') return someReached(argument.body, context, changesState);
+    if (argument.kind === 'operatorLocal') {
+      const meaning = findMeaning(context, argument.local);
+      if (meaning?.kind !== 'operator') return meaning?.kind === 'byName' || isPriming(meaning);
+      return someReached(meaning.body, meaning.context, changesState);
+    }
+    return (
+      isPrimingName(argument) ||
+      calledBy(argument).some(
+        (called) => called.native === undefined && hasOwnStates(called.body()),
+      )
+    );
   });
 }
 
-/** Like `primesNames`, but also looks through the local operators in scope. */
-function primesIn(body: Expr, context: Context): boolean {
-  if (primesNames(body)) return true;
-  return [...freeLocals(body)].some((local) => isPriming(findMeaning(context, local)));
-}
+const hasOwnStates = (body: Expr): boolean => hasEnabled(body) || hasComposition(body);
+const changesState = (body: Expr): boolean => primesNames(body) || hasOwnStates(body);
 
-interface Callee {
-  readonly parameters: readonly Local[];
-  readonly body: Expr;
-  /** It has the LET operators that the body may call. */
-  readonly context: Context;
-}
-
-/**
- * The action-level arguments that the operator may use under ENABLED, as `Can(A) == ENABLED A` does. There they refer to
- * another next state, so they cannot be passed as values.
- */
-export function argumentsForEnabled(
-  callee: Callee,
-  args: readonly Argument[],
-  context: Context,
-): readonly Argument[] {
-  if (args.length === 0 || !usesEnabled(callee)) return [];
-  return args.filter(
-    (argument, i) =>
-      argumentRank(argument, ranksIn(context)).level === 2 && entersEnabled(callee, i, new Set()),
-  );
-}
-
-function usesEnabled({ body, context }: Pick<Callee, 'body' | 'context'>): boolean {
-  const bodies = new Set([body]);
-  for (const each of bodies) {
-    if (hasEnabled(each)) return true;
+/** Whether this body or that of a LET operator that it calls passes the test, or calls a priming operator parameter. */
+function someReached(body: Expr, context: Context, test: (body: Expr) => boolean): boolean {
+  const bodies = new Map([[body, context]]);
+  for (const [each, defining] of bodies) {
+    if (test(each)) return true;
     for (const local of freeLocals(each)) {
-      const meaning = findMeaning(context, local);
-      if (meaning?.kind === 'operator') bodies.add(meaning.body);
+      const meaning = local.arity > 0 ? findMeaning(defining, local) : undefined;
+      if (meaning?.kind === 'operator') bodies.set(meaning.body, meaning.context);
+      else if (meaning?.kind === 'byName' || isPriming(meaning)) return true;
     }
   }
   return false;
 }
 
-/** Whether this parameter may occur under an ENABLED. `seen` has the parameters that were followed already. */
-function entersEnabled(
-  { parameters, body, context }: Callee,
-  index: number,
-  seen: Set<Local>,
-): boolean {
-  const local = parameters[index];
-  if (local === undefined || seen.has(local)) return false;
-  seen.add(local);
-  const enters = (expr: Expr): boolean => {
-    if (!freeLocals(expr).has(local)) return false;
-    if (expr.kind === 'builtin' && expr.name === 'ENABLED') return true;
-    const args: readonly Argument[] = 'args' in expr ? expr.args : [];
-    // Here the parameter may get another name.
-    if (expr.kind === 'let' || args.some(isOperatorArgument))
-      return usesEnabled({ body: expr, context });
-    const callee = calleeOf(expr, context);
-    const isPassed = (argument: Argument, i: number): boolean =>
-      callee !== undefined &&
-      freeLocals(argument as Expr).has(local) &&
-      entersEnabled(callee, i, seen);
-    return args.some(isPassed) || parts(expr).some(enters);
-  };
-  return enters(body);
+interface Callee {
+  readonly body: Expr;
+  /** It has the LET operators that the body may call. */
+  readonly context: Context;
+  readonly recursive: boolean;
+  /** Set for a LET operator that may prime its parameters. */
+  readonly primes?: boolean;
+  /** False for the parameters whose arguments are evaluated before the call. */
+  readonly lazy?: readonly boolean[];
 }
 
-function calleeOf(expr: Expr, context: Context): Callee | undefined {
-  const meaning = expr.kind === 'callLocal' ? findMeaning(context, expr.local) : undefined;
-  if (meaning?.kind === 'operator') return meaning;
-  const [definition] = calledBy(expr);
-  if (definition === undefined || definition.native !== undefined) return undefined;
-  return { parameters: definition.parameters, body: definition.body(), context };
+/**
+ * The arguments that the operator may read in other states than the caller's, as `Can(A) == ENABLED A` does. They cannot
+ * be passed as values. Too many are harmless.
+ */
+export function argumentsByName(
+  callee: Callee,
+  args: readonly Argument[],
+  context: Context,
+): ByName {
+  if (args.length === 0) return [];
+  const reaches = (test: (body: Expr) => boolean) => someReached(callee.body, callee.context, test);
+  const mayPrime = callee.recursive
+    ? reaches(hasPrimedName) && reaches(passesOperator)
+    : callee.primes;
+  const isAny = mayPrime || givesPriming(args, context) || reaches(hasComposition);
+  if (!isAny && !reaches(hasEnabled)) return [];
+  const levels = args.map((argument, i) => {
+    const { level } = argumentRank(argument, ranksIn(context));
+    const isOperator = isOperatorArgument(argument);
+    // An instance may substitute a constant for a variable.
+    if (isAny)
+      return level > 0 || isOperator || argument.standsFor !== undefined ? level : undefined;
+    // Under a prime, a thunk reads the next-state registers, which ENABLED reuses.
+    const isLate = isOperator || !(isCheap(argument) || callee.lazy?.[i] === false);
+    return level >= (isLate && context.reading === 'next' ? 1 : 2) ? level : undefined;
+  });
+  return levels.some((level) => level !== undefined) ? levels : [];
+}
+
+/** Operators that each call the previous one twice would make inlined code grow exponentially. */
+const inlinedMax = 500;
+
+/** The context for inlining a call, or undefined if the outermost inlined call has grown too large. */
+export function inlinedIn(context: Context): Context | undefined {
+  const inlining = context.inlining ?? { left: inlinedMax };
+  return inlining.left-- > 0 ? { ...context, inlining } : undefined;
 }

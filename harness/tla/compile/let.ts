@@ -4,15 +4,26 @@ import type { Expr, LetDefinition, Level, Local } from '../semantics/ir.ts';
 import { ranksInLet } from '../semantics/levels.ts';
 import { freeLocals, isCheap, strictLocals } from './analysis.ts';
 import { forget } from './assignment.ts';
-import { bind, bindJs, block, type Context, fail, type Meaning } from './context.ts';
+import { operatorFunction } from './by-name.ts';
+import {
+  type ByName,
+  bind,
+  bindJs,
+  block,
+  type Context,
+  fail,
+  inAnyState,
+  type Meaning,
+} from './context.ts';
 import { levelHere, named, ranksIn } from './level-here.ts';
-import { bindParameter, thunk } from './parameters.ts';
+import { thunk } from './parameters.ts';
 
-/** Values are lazy unless the body certainly needs them. Operators become JavaScript functions. */
+/** Values are lazy unless the body certainly needs them. Operators become JavaScript functions. `isAction`: the body may assign. */
 export function compileLet<T>(
   expr: { readonly definitions: readonly LetDefinition[]; readonly body: Expr | undefined },
   context: Context,
   body: (inner: Context) => T,
+  isAction = false,
 ): T {
   let inner: Context = context;
   const strict = expr.body === undefined ? new Set<Local>() : strictLocals(expr.body);
@@ -23,14 +34,10 @@ export function compileLet<T>(
   }
   const ahead = operatorsUsedAhead(expr.definitions, context);
   for (const [local, operator] of ahead) inner = bind(inner, local, operator);
-  const redefine = (caller: Context): Context => {
-    const end = expr.definitions.findLastIndex(({ recursive }) => recursive) + 1;
-    const again = { definitions: expr.definitions.slice(0, end), body: undefined };
-    return compileLet(again, { ...caller, bindings: context.bindings }, (bound) => bound);
-  };
-  for (const operator of ahead.values()) Object.assign(operator, { context: inner, redefine });
+  // All names are bound before any is compiled, because a definition may use a later RECURSIVE one.
+  const statements: (() => string)[] = [];
   for (const definition of expr.definitions) {
-    const { local, parameters } = definition;
+    const { local } = definition;
     const defining = inner;
     if (local.arity === 0) {
       if (isCheap(definition.body)) {
@@ -42,10 +49,11 @@ export function compileLet<T>(
       const level = levelHere(definition.body, defining);
       const isActive = defining.assigned !== undefined && level >= (defining.initial ? 1 : 2);
       const isNeeded = strict.has(local) && level < 2 && !isActive && ahead.size === 0;
-      const computed = isNeeded ? { ...defining, out: context.out } : block(defining);
-      const js = context.builder.expr(definition.body, computed);
-      if (isNeeded) context.out.push(`const ${name} = ${js};`);
-      else context.out.push(`let ${name} = ${thunk(js, computed.out)};`);
+      statements.push(() => {
+        const computed = isNeeded ? defining : block(defining);
+        const js = context.builder.expr(definition.body, computed);
+        return isNeeded ? `const ${name} = ${js};` : `let ${name} = ${thunk(js, computed.out)};`;
+      });
       const current: Meaning = { kind: isNeeded ? 'js' : 'lazy', js: name };
       inner = bind(inner, local, named(definition.body, defining, isActive ? undefined : current));
       continue;
@@ -54,15 +62,14 @@ export function compileLet<T>(
       ahead.get(local) ?? operatorOf(definition, levelHere(definition.body, defining), defining);
     const { js: name, level } = operator;
     inner = bind(inner, local, operator);
-    if (definition.recursive) Object.assign(operator, { context: inner, redefine });
-    const within = definition.recursive ? inner : defining;
-    const js = letFunction(
-      definition.body,
-      parameters,
-      level < (within.initial ? 1 : 2) ? within : atCall(within),
-    );
-    context.out.push(`const ${name} = ${js};`);
+    if (definition.recursive) Object.assign(operator, { context: inner });
+    statements.push(() => {
+      const isActive = isAction && level >= (context.initial ? 1 : 2);
+      const within = isActive ? atCall(operator.context) : operator.context;
+      return `const ${name} = ${operatorFunction(definition, [], within)};`;
+    });
   }
+  for (const statement of statements) context.out.push(statement());
   return body(inner);
 }
 
@@ -73,8 +80,33 @@ function operatorOf(
   level: Level,
   context: Context,
 ): Operator {
-  const js = context.builder.fresh('f');
-  return { kind: 'operator', js, parameters, body, context, level, recursive };
+  const { builder, out } = context;
+  // Variants are compiled when a call needs them, and declared in this line.
+  const line = out.push('') - 1;
+  const names = new Map<string, string>();
+  const variant = ({ reading, owner }: Context, byName: ByName): string => {
+    const key = `${reading} ${byName} ${owner && builder.constant(owner)}`;
+    const known = names.get(key);
+    if (known !== undefined) return known;
+    const name = builder.fresh('f');
+    names.set(key, name);
+    const within = { ...inAnyState(operator.context), reading, owner };
+    const code = operatorFunction(operator, byName, within);
+    out[line] += `const ${name} = ${code};`;
+    return name;
+  };
+  const js = builder.fresh('f');
+  const operator: Operator = {
+    kind: 'operator',
+    js,
+    parameters,
+    body,
+    context,
+    level,
+    recursive,
+    variant,
+  };
+  return operator;
 }
 
 /** The RECURSIVE operators that an earlier definition mentions. No value may be computed before they are defined. */
@@ -98,13 +130,4 @@ function atCall(defining: Context): Context {
   if (defining.assigned === undefined) return defining;
   forget(defining, defining.assigned);
   return { ...defining, assigned: undefined };
-}
-
-function letFunction(body: Expr, parameters: readonly Local[], defining: Context): string {
-  const names = parameters.map((parameter) => `v${parameter.id}`);
-  let inner: Context = block(defining);
-  for (const [i, parameter] of parameters.entries())
-    inner = bindParameter(inner, parameter, names[i] as string);
-  const js = defining.builder.expr(body, inner);
-  return `(${names.join(', ')}) => { ${inner.out.join('\n')} return ${js}; }`;
 }

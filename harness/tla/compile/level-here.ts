@@ -22,6 +22,7 @@ export function ranksIn(context: Context): Ranks {
 function rankOf(meaning: Meaning | undefined): Rank | undefined {
   switch (meaning?.kind) {
     case 'named':
+    case 'byName':
     case 'operator':
       return { level: meaning.level };
     case 'operatorArgument':

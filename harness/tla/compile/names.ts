@@ -23,11 +23,26 @@ function readMeaning(meaning: Meaning, context: Context): string {
       if (meaning.current !== undefined && isReadAlike(meaning, context))
         return readMeaning(meaning.current, context);
       return context.builder.expr(meaning.expr, usedIn(context, meaning.context));
+    case 'byName':
+      return `${closureOf(meaning, context)}()`;
     case 'function':
     case 'operator':
     case 'operatorArgument':
       return fail('an operator was used as a value', context);
   }
+}
+
+const otherOwner =
+  'an argument of a RECURSIVE operator cannot refer to the next state of an ENABLED in an instance that substitutes expressions for its variables';
+
+/** The closure for this reading. Its primed variables are those of the instance for which it was compiled. */
+export function closureOf(
+  { js, owner }: Extract<Meaning, { kind: 'byName' }>,
+  context: Context,
+): string {
+  const closure = `${js}.${context.reading}`;
+  if (owner === context.owner) return closure;
+  return `(${js}.level < ${context.reading === 'next' ? 1 : 2} ? ${closure} : ${fail(otherOwner, context)})`;
 }
 
 /** Reads a variable that holds a value or a thunk. */

@@ -68,7 +68,7 @@ export function nameOnce(expr: Expr, context: Context): Meaning | undefined {
 }
 
 /** In Init: whether an argument may change its value within the operator, which can assign the variables that it reads. */
-function isUnsettled(expr: Expr, context: Context): boolean {
+export function isUnsettled(expr: Expr, context: Context): boolean {
   const { assigned } = context;
   if (!assigned?.includes('no')) return false;
   if (!isPure(expr) || [...readsOf([expr], 'next').next].some((i) => assigned[i] === 'no'))
@@ -77,7 +77,7 @@ function isUnsettled(expr: Expr, context: Context): boolean {
     const meaning = behind(local, context);
     if (meaning.kind === 'named')
       return isUnsettled(meaning.expr, usedIn(context, meaning.context));
-    return meaning.kind === 'operator' || meaning.kind === 'operatorArgument';
+    return ['operator', 'operatorArgument', 'byName'].includes(meaning.kind);
   });
 }
 

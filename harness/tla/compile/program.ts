@@ -9,11 +9,13 @@ import { definitionLevel } from '../semantics/levels.ts';
 import type { Value } from '../values/value.ts';
 import { compileAction } from './action.ts';
 import { Assembly } from './assembly.ts';
+import { operatorFunction } from './by-name.ts';
 import { compileArgument } from './calls.ts';
 import {
   type Assignment,
   type Bindings,
   type Builder,
+  type ByName,
   bind,
   type Context,
   type Continuation,
@@ -140,24 +142,26 @@ class ProgramBuilder implements Builder {
   definition(
     definition: Definition,
     { reading, owner }: Pick<Context, 'reading' | 'owner'>,
+    byName: ByName = [],
   ): string {
-    const level = definitionLevel(definition);
+    const level = byName.length > 0 ? 2 : definitionLevel(definition);
     // Only primed variables can belong to an instance.
     const own = reading === 'next' || level >= 2 ? owner : undefined;
     const effective: Reading = level === 0 && own === undefined ? 'current' : reading;
-    const key = `${definition.id}${effective}${own === undefined ? '' : this.constant(own)}`;
+    const key = `${definition.id}${effective}${byName}${own === undefined ? '' : this.constant(own)}`;
     const known = this.compiled.get(key);
     if (known !== undefined) return known;
     const name = this.fresh('d');
     this.compiled.set(key, name);
-    this.pending.push(() =>
-      this.definitions.compile(
-        definition,
-        name,
-        { ...this.context(effective), owner: own },
-        (context) => compileOpen(definition.body(), context),
-      ),
-    );
+    const start = { ...this.context(effective), owner: own };
+    this.pending.push(() => {
+      if (byName.length === 0)
+        return this.definitions.compile(definition, name, start, (context) =>
+          compileOpen(definition.body(), context),
+        );
+      const js = operatorFunction({ ...definition, body: definition.body() }, byName, start);
+      this.assembly.functions.push(`const ${name} = ${js};`);
+    });
     return name;
   }
 

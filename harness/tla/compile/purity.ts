@@ -63,10 +63,10 @@ export const isRandom = callsAnyOf(new Set(random));
 /** Whether the expression mentions an infinite set of the standard modules. */
 export const mayBeInfinite = callsAnyOf(new Set(['Nat', 'Int', 'Real', 'Seq']));
 
-export const hasEnabled = reaches(
-  () => false,
-  (expr) => expr.kind === 'builtin' && expr.name === 'ENABLED',
-);
+/** Tests whether an expression or a definition that it reaches has such a part. */
+export function hasPart(isPart: Test): Test {
+  return reaches(() => false, isPart);
+}
 
 type Test = (expr: Expr) => boolean;
 

@@ -6,9 +6,20 @@
  */
 import type { Argument, Expr, Local } from '../semantics/ir.ts';
 import { isOperatorArgument } from '../semantics/ir.ts';
-import { levelOf } from '../semantics/levels.ts';
-import type { Assignment, Bindings, Context, Continuation, Path, Recursions } from './context.ts';
-import { bindParameter, passAll } from './parameters.ts';
+import { argumentRank, levelOf } from '../semantics/levels.ts';
+import { bindPassed, passEach } from './by-name.ts';
+import {
+  type Assignment,
+  type ByName,
+  type Context,
+  type Continuation,
+  inAnyState,
+  type Path,
+  type Recursions,
+} from './context.ts';
+import { argumentsByName } from './inlining.ts';
+import { levelHere, ranksIn } from './level-here.ts';
+import { isUnsettled } from './parameters.ts';
 
 /** A call of a recursive operator. */
 export interface RecursiveCall {
@@ -16,14 +27,31 @@ export interface RecursiveCall {
   readonly id: string;
   readonly parameters: readonly Local[];
   readonly body: Expr;
-  /** The bindings at its definition. */
-  readonly bindings: Bindings | undefined;
+  /** The context of its definition. */
+  readonly defining: Context;
   readonly args: readonly Argument[];
 }
 
-/** Arguments are passed by value, so none may be an action. */
-export function canCall(args: readonly Argument[]): boolean {
-  return args.every((argument) => isOperatorArgument(argument) || levelOf(argument) < 2);
+/** Whether the call is a mere test: only its arguments refer to the next state, and an argument cannot assign. */
+export function isTest({
+  args,
+  body,
+  defining,
+}: Pick<RecursiveCall, 'args' | 'body' | 'defining'>): boolean {
+  const hasPrime = args.some((argument) => !isOperatorArgument(argument) && levelOf(argument) >= 2);
+  return hasPrime && levelHere(body, defining) < 2;
+}
+
+/** An argument is also passed by name if the action may assign a variable that it reads. */
+function byNameOf({ args, body, defining }: RecursiveCall, context: Context): ByName {
+  const byName = argumentsByName({ body, context: defining, recursive: true }, args, context);
+  return args.map((argument, i) => {
+    const { level } = argumentRank(argument, ranksIn(context));
+    const mayChange = context.initial
+      ? level > 0 && (isOperatorArgument(argument) || isUnsettled(argument, context))
+      : level > 1;
+    return mayChange ? level : byName[i];
+  });
 }
 
 export function callRecursive(
@@ -32,10 +60,17 @@ export function callRecursive(
   path: Path,
   then: Continuation,
 ): void {
-  if (context.recursions !== undefined) {
-    return callKnown(call, context, context.recursions, path, then);
+  // An operator that is defined inside a recursive action needs its names, so its functions are declared there.
+  for (let known = context.recursions; known !== undefined; known = known.start.recursions) {
+    if (known.start.recursions === call.defining.recursions)
+      return callKnown(call, context, known, path, then);
   }
-  const recursions: Recursions = { ends: new Map(), functions: new Map(), isStable: false };
+  const recursions: Recursions = {
+    start: { ...context, recursions: call.defining.recursions },
+    ends: new Map(),
+    functions: new Map(),
+    isStable: false,
+  };
   let out: string[] = [];
   while (!recursions.isStable) {
     recursions.isStable = true;
@@ -53,12 +88,28 @@ function callKnown(
   path: Path,
   then: Continuation,
 ): void {
-  const key = `${call.id}:${path.assigned.join()}`;
+  const { builder, shifts, enabledDepth, initial, owner } = context;
+  const byName = byNameOf(call, context);
+  const isMoved =
+    shifts !== recursions.start.shifts || enabledDepth !== recursions.start.enabledDepth;
+  const key = [
+    call.id,
+    path.assigned,
+    byName,
+    isMoved,
+    initial,
+    owner && builder.constant(owner),
+  ].join(':');
   const known = recursions.ends.get(key) ?? { name: context.builder.fresh('r'), patterns: [] };
   recursions.ends.set(key, known);
   if (!recursions.functions.has(key)) {
     recursions.functions.set(key, []);
-    recursions.functions.set(key, functionOf(call, key, context, recursions, path));
+    const within = {
+      ...(isMoved ? inAnyState(context) : context),
+      bindings: call.defining.bindings,
+    };
+    const inner = bindPassed(within, call.parameters, byName);
+    recursions.functions.set(key, functionOf(call, key, inner, recursions, path));
   }
   const after = context.builder.fresh('a');
   context.out.push(`function ${after}(end) {`, 'switch (end) {');
@@ -67,8 +118,9 @@ function callKnown(
     then.emit({ ...context, assigned }, { ...path, assigned, open: false });
     context.out.push('return;', '}');
   }
-  const args = passAll(call.args, { ...context, assigned: path.assigned });
-  context.out.push('}', '}', `${known.name}(${args === '' ? after : `${args}, ${after}`});`);
+  context.out.push('}', '}');
+  const args = passEach(call.parameters, call.args, byName, context);
+  context.out.push(`${known.name}(${[...args, after].join(', ')});`);
 }
 
 function functionOf(
@@ -82,13 +134,9 @@ function functionOf(
   const out: string[] = [];
   const next = context.builder.fresh('n');
   const names = call.parameters.map((parameter) => `v${parameter.id}`);
-  let inner: Context = { ...context, out, recursions, bindings: call.bindings };
-  for (const [i, parameter] of call.parameters.entries()) {
-    inner = bindParameter(inner, parameter, names[i] as string);
-  }
   context.builder.action(
     call.body,
-    inner,
+    { ...context, out, recursions },
     { ...path, open: false },
     {
       small: true,

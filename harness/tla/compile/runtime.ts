@@ -1,5 +1,5 @@
 /** The runtime functions that generated code calls, under their names there. */
-import { EvaluationError } from '../diagnostic.ts';
+import { EvaluationError, UnassignedError } from '../diagnostic.ts';
 import { equal } from '../values/equality.ts';
 import {
   applyFunction,
@@ -112,6 +112,24 @@ function lazily(compute: () => Value): () => Value {
   let kept: Value | undefined;
   return () => {
     kept ??= compute();
+    return kept;
+  };
+}
+
+/** An argument that is passed by name. Its value is cached until the `version` of the registers changes. */
+function perStep(compute: () => Value, version: () => number): () => Value {
+  let kept: Value;
+  let keptAt = -1;
+  return () => {
+    try {
+      if (keptAt !== version()) kept = compute();
+    } catch (error) {
+      if (!(error instanceof UnassignedError)) throw error;
+      throw new EvaluationError(
+        `${error.message}. Assigning it through an argument of a RECURSIVE or very deeply nested operator is not supported`,
+      );
+    }
+    keptAt = version();
     return kept;
   };
 }
@@ -260,6 +278,7 @@ export const runtime = {
   keyOf,
   Rule,
   lazily,
+  perStep,
   less,
   lessEqual,
   makeFunction,

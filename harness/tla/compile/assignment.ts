@@ -81,8 +81,8 @@ function seeThrough(expr: Expr, context: Context): readonly [Expr, Context] {
       const definition = resolveOverride(at.definition);
       if ('value' in definition || definition.native !== undefined) return [at, defining];
       const body = definition.body();
-      if (body.kind !== 'variable' && body.kind !== 'tuple' && body.kind !== 'call')
-        return [at, defining];
+      const isPrime = body.kind === 'builtin' && body.name === "'" && at.args.length === 0;
+      if (!isPrime && !['variable', 'tuple', 'call'].includes(body.kind)) return [at, defining];
       if (at.args.length > 0)
         defining = bindArguments(definition.parameters, at.args, { ...defining, out: context.out });
       at = body;

@@ -69,16 +69,21 @@ function isPrimedName(expr: Expr): boolean {
 
 const primeNames = ["'", 'UNCHANGED'];
 const hasPrimedName = hasPart(isPrimedName);
-const passesOperator = hasPart((expr) => 'args' in expr && expr.args.some(isOperatorArgument));
+const escapesLevelCheck = hasPart((expr) =>
+  expr.kind === 'let'
+    ? expr.definitions.some(({ recursive }) => recursive)
+    : 'args' in expr && expr.args.some(isOperatorArgument),
+);
 const hasEnabled = hasPart((expr) => expr.kind === 'builtin' && expr.name === 'ENABLED');
 const hasComposition = hasPart((expr) => expr.kind === 'builtin' && expr.name === '\\cdot');
 
 /**
- * The level check rejects a recursive operator that primes a parameter, unless an operator argument does it.
+ * The level check rejects a recursive operator that primes a parameter, unless it does so through an operator argument or
+ * a RECURSIVE in a LET.
  */
 function primesParameter(definition: Definition): boolean {
   if (!definition.recursive) return mustInline(definition);
-  return hasPrimedName(definition.body()) && passesOperator(definition.body());
+  return hasPrimedName(definition.body()) && escapesLevelCheck(definition.body());
 }
 
 function isPrimingName(argument: Argument): boolean {
@@ -160,7 +165,7 @@ export function argumentsByName(
   if (args.length === 0) return [];
   const reaches = (test: (body: Expr) => boolean) => someReached(callee.body, callee.context, test);
   const mayPrime = callee.recursive
-    ? reaches(hasPrimedName) && reaches(passesOperator)
+    ? reaches(hasPrimedName) && reaches(escapesLevelCheck)
     : callee.primes;
   const isAny = mayPrime || givesPriming(args, context) || reaches(hasComposition);
   if (!isAny && !reaches(hasEnabled)) return [];

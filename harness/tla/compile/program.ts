@@ -4,6 +4,7 @@
  * that was loaded. Its source is made of the engine's own identifiers and numbers only; every name and string of the
  * specification stays in the table `K`.
  */
+import { DiagnosticError } from '../diagnostic.ts';
 import type { Argument, Definition, Expr, Owner, Variable } from '../semantics/ir.ts';
 import { definitionLevel } from '../semantics/levels.ts';
 import type { Value } from '../values/value.ts';
@@ -65,6 +66,19 @@ export function compileProgram(
   options: { readonly withArguments?: boolean; readonly coverage?: boolean } = {},
 ): Program {
   return new ProgramBuilder(new Assembly(variables, options)).build(entries);
+}
+
+/** Runs `compile`, and reports code that outgrows the limits of JavaScript as an error in this expression. */
+function withinLimits({ span }: Expr, compile: () => void): void {
+  try {
+    compile();
+  } catch (error) {
+    if (!(error instanceof RangeError && /call stack|string length/i.test(error.message)))
+      throw error;
+    const message =
+      'this formula is too large to compile: its definitions are nested too deeply to be expanded at each use';
+    throw new DiagnosticError([{ code: 'TLA106', message, span }]);
+  }
 }
 
 // Runtime functions are passed as parameters, because V8 checks each use of a `const` for initialisation.
@@ -154,14 +168,15 @@ class ProgramBuilder implements Builder {
     const name = this.fresh('d');
     this.compiled.set(key, name);
     const start = { ...this.context(effective), owner: own };
-    this.pending.push(() => {
+    const compile = (): void => {
       if (byName.length === 0)
         return this.definitions.compile(definition, name, start, (context) =>
           compileOpen(definition.body(), context),
         );
       const js = operatorFunction({ ...definition, body: definition.body() }, byName, start);
       this.assembly.functions.push(`const ${name} = ${js};`);
-    });
+    };
+    this.pending.push(() => withinLimits(definition.body(), compile));
     return name;
   }
 
@@ -279,7 +294,8 @@ class ProgramBuilder implements Builder {
 
   build(entries: readonly Entry[]): Program {
     const names = entries.map(() => this.fresh('entry'));
-    for (const [i, entry] of entries.entries()) this.compileEntry(entry, names[i] as string);
+    for (const [i, entry] of entries.entries())
+      withinLimits(entry.expr, () => this.compileEntry(entry, names[i] as string));
     for (let next = this.pending.shift(); next !== undefined; next = this.pending.shift()) next();
     const source = this.source(names);
     const count = this.assembly.variables.length;

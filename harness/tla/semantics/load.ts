@@ -131,8 +131,7 @@ export function references(module: Module): Identifier[] {
   const nested = new Set<string>();
   const visit = (unit: Unit): void => {
     if (unit.kind === 'instance') found.push(unit.module);
-    else if (unit.kind === 'moduleDefinition') found.push(unit.instance.module);
-    else if (unit.kind === 'module') {
+    if (unit.kind === 'module') {
       nested.add(unit.name);
       found.push(...references(unit));
     } else found.push(...instancesIn(unit));
@@ -143,7 +142,7 @@ export function references(module: Module): Identifier[] {
 
 const instances = new WeakMap<Unit, readonly Identifier[]>();
 
-/** The modules that the LETs of a unit instantiate. */
+/** The modules of the named instances in a unit, including those in its LETs. */
 function instancesIn(unit: Unit): readonly Identifier[] {
   const known = instances.get(unit);
   if (known !== undefined) return known;

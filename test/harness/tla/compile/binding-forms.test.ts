@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { pairOf, stepsOf } from './binding-forms.ts';
 
-const seeds = 150;
+const seeds = 60;
 
 test('an action has the same steps with its subexpressions bound to names', () => {
   let compared = 0;

@@ -164,6 +164,10 @@ export function pairOf(seed: number): { plain: Files; bound: Files } {
   const isInitial = choices.rarely(6);
   let plain = plainFormula(choices, isInitial);
   while (subterms(plain).length > 60) plain = plainFormula(choices, isInitial);
+  // As in TLC, an instance with its own primed variables has no composition, primed ENABLED or further instance.
+  const looksAhead = (at: Term): boolean =>
+    at.text.includes('cdot') || (/^\$'$|UNCHANGED/.test(at.text) && print(at).includes('ENABLED'));
+  const isInner = !isInitial && !subterms(plain).some(looksAhead) && choices.rarely(4);
   const lines: string[] = [];
   const others: Record<string, string> = {};
   const inParts = (whole: Term): Term => ({
@@ -177,7 +181,8 @@ export function pairOf(seed: number): { plain: Files; bound: Files } {
     const [text, partText] = [print(whole), print(part)];
     const isClosed = !/\b[DEuv]\d/.test(text);
     // Substitution in an instance does not distribute over ENABLED and composition.
-    const isInstance = isClosed && !/ENABLED|cdot/.test(text) && !/'|UNCHANGED|_/.test(partText);
+    const isInstance =
+      !isInner && isClosed && !/ENABLED|cdot/.test(text) && !/'|UNCHANGED|_/.test(partText);
     const usable = [
       ...forms.filter(([, , name]) => part.role !== 'target' || !name.endsWith(')')),
       ...(part.role === 'value' ? formsOfValues : []),
@@ -199,7 +204,6 @@ export function pairOf(seed: number): { plain: Files; bound: Files } {
     lines.push(fill(definitions));
     return value(fill(use));
   };
-  const isInner = !isInitial && !print(plain).includes('cdot') && choices.rarely(4);
   const filesOf = (formula: string, definitions: readonly string[]): Files => {
     const [init, next] = isInitial ? [formula, 'UNCHANGED <<x, y>>'] : [anyState, formula];
     const text = [
@@ -244,6 +248,8 @@ export function stepsOf(files: Files): string[] | undefined {
       `${error}`,
     );
     if ((isLevel || isRefused) && text.includes('RECURSIVE')) return undefined;
+    // The level of `f(x')` is that of an action, even if f puts its argument under ENABLED.
+    if (/Init should be a state-level/.test(`${error}`)) return undefined;
     throw new Error(`${error}\n${text}`, { cause: error });
   }
 }

@@ -12,7 +12,16 @@ Same == x = y`;
   return run(module, 'INIT Init NEXT Next INVARIANT Same').exitCode;
 }
 
+const chain = Array.from(
+  { length: 20 },
+  (_, i) => `f${i + 1}(v) == IF v > 5 THEN f${i}(v - 1) ELSE f${i}(v + 1)`,
+).join('  ');
+
 const cases = {
+  'a number that a recursion passes to ENABLED': String.raw`RECURSIVE Can(_, _)  Can(v, n) == IF n = 0 THEN v > 0 /\ ENABLED (x' = 2 /\ v = 4) ELSE Can(v + 1, n - 1)  Value == IF Can(x' + 1, 1) THEN x' ELSE 9`,
+  'a value that is undefined in the current state': String.raw`Value == IF x' = 0 THEN 0 ELSE LET a == (x * x) \div x IN a'`,
+  'a definition of a primed variable that ENABLED assigns': `New == x'  Value == IF ENABLED (New = 2) THEN x' ELSE 9`,
+  'a long chain of operators under ENABLED': String.raw`Value == LET f0(v) == v + x' ${chain} IN IF ENABLED (x' = 2 /\ f20(0) = 8) THEN x' ELSE 9`,
   'an action beside an ENABLED in a recursion': String.raw`RECURSIVE All(_, _)  All(n, b) == IF n = 0 THEN b ELSE ENABLED (x' = 0) /\ All(n - 1, b)  Value == IF All(2, x' > 0) THEN x' ELSE 0`,
   'an action that is passed to ENABLED': `Can(p) == ENABLED p\nValue == IF Can(x' = 2) THEN x' ELSE 9`,
   'an action that is passed on to ENABLED': `Value == LET Can(p) == ENABLED p  May(p) == Can(p) IN IF May(x' = 2) THEN x' ELSE 9`,
@@ -59,6 +68,16 @@ Stays == [][LET low == x < 2 IN low => (ENABLED (low /\ Next))']_x`;
   expect(run(module, 'INIT Init NEXT Next PROPERTY Stays').exitCode).toBe(13);
 });
 
+test('an argument in an invariant keeps its value under ENABLED', () => {
+  const module = String.raw`EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Next == x' = (x + 1) % 4
+Can(v) == ENABLED (x' = 0 /\ v = 0)
+Zero == Can(x * 2)`;
+  expect(run(module, 'INIT Init NEXT Next INVARIANT Zero').exitCode).toBe(12);
+});
+
 test('a module is found that only a LET instantiates', () => {
   const module = 'VARIABLE x\nInit == x = TRUE\nNext == LET I == INSTANCE Switch IN I!Flip';
   const result = run(module, 'INIT Init NEXT Next', { Switch: "VARIABLE x\nFlip == x' = ~x" });
@@ -66,11 +85,19 @@ test('a module is found that only a LET instantiates', () => {
 });
 
 // TLC 1.7.4 has no composition. This follows from substituting the definition.
-test('each action of a composition reads a value in its own state', () => {
+test.each([
+  String.raw`Next == LET more == (x + 1) % 4 IN (x' = more) \cdot (x' = more)`,
+  String.raw`Two(v) == (x' = v) \cdot (x' = v)  Next == x' \in 0..3 /\ Two((x + 1) % 4)`,
+  String.raw`RECURSIVE Do(_, _)  Do(n, v) == IF n = 1 THEN x' = v ELSE (x' = v) \cdot Do(n - 1, v)  Next == Do(10, (x + 1) % 4)`,
+  String.raw`Next == LET RECURSIVE Do(_)  v == (x + 1) % 4  Do(n) == IF n = 1 THEN x' = v ELSE (x' = v) \cdot Do(n - 1) IN x' \in 0..3 /\ Do(10)`,
+])('each action of a composition reads a value in its own state: %s', (next) => {
   const module = String.raw`EXTENDS Naturals
 VARIABLE x
 Init == x = 0
-Next == LET more == (x + 1) % 4 IN (x' = more) \cdot (x' = more)
+${next}
 Even == x % 2 = 0`;
-  expect(run(module, 'INIT Init NEXT Next INVARIANT Even').exitCode).toBe(0);
+  expect(run(module, 'INIT Init NEXT Next INVARIANT Even')).toMatchObject({
+    exitCode: 0,
+    distinct: 2,
+  });
 });

@@ -209,6 +209,12 @@ export function block(context: Context): Context {
   return { ...context, out: [] };
 }
 
+/** A block that may run after the action has assigned more variables, and so must not clear their registers. */
+export function deferred(context: Context): Context {
+  const isInAction = context.reading === 'current' || context.initial;
+  return { ...context, out: [], assigned: isInAction ? undefined : context.assigned };
+}
+
 /** The same context, with variables read in the next state. */
 export function primed(context: Context): Context {
   return context.reading === 'next' ? context : { ...context, reading: 'next' };

@@ -13,7 +13,8 @@ import { parts } from '../semantics/walk.ts';
 import { freeLocals, isCheap } from './analysis.ts';
 import { type ByName, type Context, findMeaning, type Meaning } from './context.ts';
 import { ranksIn } from './level-here.ts';
-import { calledBy, hasPart } from './purity.ts';
+import { isLazyFunction } from './loops.ts';
+import { calledBy, hasEnabled, hasPart, mayBeInfinite } from './purity.ts';
 
 /**
  * A definition that primes a parameter (`Inc(v) == v' = v + 1`) is not a function of values. It is inlined, with the
@@ -74,7 +75,6 @@ const escapesLevelCheck = hasPart((expr) =>
     ? expr.definitions.some(({ recursive }) => recursive)
     : 'args' in expr && expr.args.some(isOperatorArgument),
 );
-const hasEnabled = hasPart((expr) => expr.kind === 'builtin' && expr.name === 'ENABLED');
 const hasComposition = hasPart((expr) => expr.kind === 'builtin' && expr.name === '\\cdot');
 
 /**
@@ -176,10 +176,24 @@ export function argumentsByName(
     if (isAny)
       return level > 0 || isOperator || argument.standsFor !== undefined ? level : undefined;
     // Under a prime, a thunk reads the next-state registers, which ENABLED reuses.
-    const isLate = isOperator || !(isCheap(argument) || callee.lazy?.[i] === false);
+    const isLate =
+      isOperator ||
+      !(isCheap(argument) || (callee.lazy?.[i] === false && !mayStayLazy(argument, context)));
     return level >= (isLate && context.reading === 'next' ? 1 : 2) ? level : undefined;
   });
   return levels.some((level) => level !== undefined) ? levels : [];
+}
+
+const hasLazyFunction = hasPart((expr) => expr.kind === 'function' && isLazyFunction(expr));
+
+/** Whether the value may read variables after it was computed. A name that depends on a variable may stand for one that does. */
+function mayStayLazy(expr: Expr, context: Context): boolean {
+  const ranks = ranksIn(context);
+  return (
+    hasLazyFunction(expr) ||
+    mayBeInfinite(expr) ||
+    [...freeLocals(expr)].some((local) => (ranks(local)?.level ?? 0) > 0)
+  );
 }
 
 /** Operators that each call the previous one twice would make inlined code grow exponentially. */

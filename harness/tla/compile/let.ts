@@ -9,8 +9,8 @@ import {
   type ByName,
   bind,
   bindJs,
-  block,
   type Context,
+  deferred,
   fail,
   inAnyState,
   type Meaning,
@@ -50,7 +50,7 @@ export function compileLet<T>(
       const isActive = defining.assigned !== undefined && level >= (defining.initial ? 1 : 2);
       const isNeeded = strict.has(local) && level < 2 && !isActive && ahead.size === 0;
       statements.push(() => {
-        const computed = isNeeded ? defining : block(defining);
+        const computed = isNeeded ? defining : deferred(defining);
         const js = context.builder.expr(definition.body, computed);
         return isNeeded ? `const ${name} = ${js};` : `let ${name} = ${thunk(js, computed.out)};`;
       });
@@ -64,8 +64,9 @@ export function compileLet<T>(
     inner = bind(inner, local, operator);
     if (definition.recursive) Object.assign(operator, { context: inner });
     statements.push(() => {
-      const isActive = isAction && level >= (context.initial ? 1 : 2);
-      const within = isActive ? atCall(operator.context) : operator.context;
+      // An operator may read a variable that is assigned only by the time of the call, so it checks the registers then.
+      if (isAction && level >= (context.initial ? 1 : 2)) forget(context, context.assigned ?? []);
+      const within = isAction ? deferred(operator.context) : operator.context;
       return `const ${name} = ${operatorFunction(definition, [], within)};`;
     });
   }
@@ -123,11 +124,4 @@ function operatorsUsedAhead(
     operators.set(local, operatorOf(definition, level, context));
   }
   return operators;
-}
-
-/** An operator may read a variable that is assigned only by the time of the call, so it checks the registers then. */
-function atCall(defining: Context): Context {
-  if (defining.assigned === undefined) return defining;
-  forget(defining, defining.assigned);
-  return { ...defining, assigned: undefined };
 }

@@ -2,7 +2,9 @@
 import type { Binding, Expr } from '../semantics/ir.ts';
 import { enumerationMax } from '../values/value.ts';
 import { isCheap } from './analysis.ts';
-import { bindJs, block, type Context } from './context.ts';
+import { bind, bindJs, block, type Context } from './context.ts';
+import { named } from './level-here.ts';
+import { hasEnabled } from './purity.ts';
 
 /**
  * Emits one loop per binding, with `body` in the innermost. The sets are evaluated first, from left to right. As in
@@ -164,7 +166,7 @@ export function isEagerConstructor(expr: Expr): boolean {
   return expr.kind === 'map' || (expr.kind === 'function' && !isLazyFunction(expr));
 }
 
-function isLazyFunction({ self, bindings }: Extract<Expr, { kind: 'function' }>): boolean {
+export function isLazyFunction({ self, bindings }: Extract<Expr, { kind: 'function' }>): boolean {
   return self !== undefined || bindings.some((binding) => isInfinite(binding.set));
 }
 
@@ -220,7 +222,13 @@ export function functionLiteral(
   const item = builder.fresh('x');
   const self = builder.fresh('x');
   let inner = block(context);
-  if (expr.self !== undefined) inner = bindJs(inner, expr.self, self);
+  if (expr.self !== undefined) {
+    // ENABLED reuses the next-state registers that this rule reads, so the function is defined again there.
+    const isMoved =
+      context.reading === 'next' && context.enabledDepth === undefined && hasEnabled(expr.body);
+    const value = { kind: 'js', js: self } as const;
+    inner = bind(inner, expr.self, isMoved ? named(expr, context, value) : value);
+  }
   inner = bindArgument(expr.bindings, item, inner);
   const js = builder.expr(expr.body, inner);
   out.push(

@@ -6,6 +6,7 @@ import {
   bind,
   block,
   type Context,
+  deferred,
   isReadAlike,
   type Meaning,
   meaningOf,
@@ -60,7 +61,7 @@ export function nameOnce(expr: Expr, context: Context): Meaning | undefined {
   if (level >= 2 || (level === 1 && context.initial && isUnsettled(expr, context)))
     return undefined;
   const name = context.builder.fresh('v');
-  const inner = block(context);
+  const inner = deferred(context);
   const js = context.builder.expr(expr, inner);
   if (isHoistable(expr) && inner.out.length === 0) return { kind: 'js', js };
   context.out.push(`let ${name} = ${thunk(js, inner.out)};`);

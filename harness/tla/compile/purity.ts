@@ -68,6 +68,8 @@ export function hasPart(isPart: Test): Test {
   return reaches(() => false, isPart);
 }
 
+export const hasEnabled = hasPart((expr) => expr.kind === 'builtin' && expr.name === 'ENABLED');
+
 type Test = (expr: Expr) => boolean;
 
 function callsAnyOf(natives: ReadonlySet<string>): Test {

@@ -7,6 +7,7 @@
 import type { Argument, Expr, Local } from '../semantics/ir.ts';
 import { isOperatorArgument } from '../semantics/ir.ts';
 import { argumentRank, levelOf } from '../semantics/levels.ts';
+import { forget } from './assignment.ts';
 import { bindPassed, passEach } from './by-name.ts';
 import {
   type Assignment,
@@ -119,7 +120,8 @@ function callKnown(
     context.out.push('return;', '}');
   }
   context.out.push('}', '}');
-  const args = passEach(call.parameters, call.args, byName, context);
+  if (byName.some((level) => level !== undefined)) forget(context, path.assigned);
+  const args = passEach(call.parameters, call.args, byName, { ...context, assigned: undefined });
   context.out.push(`${known.name}(${[...args, after].join(', ')});`);
 }
 

@@ -4,7 +4,6 @@
  */
 import fc from 'fast-check';
 import { grammarFiles } from '../../../../harness/files.ts';
-import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
 import { loadSpec } from '../../../../harness/tla/engine.ts';
 import { memoryResolver } from '../../../../harness/tla/resolver.ts';
 import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
@@ -228,9 +227,12 @@ Init == ${anyState}  Next == x' \in 0..2 /\ y' \in 0..2 /\ I!Next  Moves == I!Mo
 const config = { text: 'INIT Init NEXT Next INVARIANT Moves', file: 'Test.cfg' };
 
 /**
- * The steps from each state: as generated, as tested, and as ENABLED in an invariant finds them. Undefined if the level
- * check rejects the text, as SANY does when a recursive operator primes its parameter, or if the engine refuses it by name.
+ * Level errors: a recursive operator may not prime its parameter, and `f(x')` is an action even if the parameter f puts
+ * it under ENABLED. The last refusal is listed in the engine's README.
  */
+const refusals = /TLA310|CFG205|cannot refer to the next state of an ENABLED in an instance/;
+
+/** The steps from each state: as generated, as tested, and as ENABLED in an invariant finds them. Undefined if refused. */
 export function stepsOf(files: Files): string[] | undefined {
   const resolver = memoryResolver(files);
   const text = Object.values(files).join('\n');
@@ -243,13 +245,7 @@ export function stepsOf(files: Files): string[] | undefined {
       return JSON.stringify([from, [...generated].sort(), tested, spec.violatedInvariant(from)]);
     });
   } catch (error) {
-    const isLevel = error instanceof DiagnosticError && error.diagnostics[0]?.code === 'TLA310';
-    const isRefused = /cannot refer to the next state of an ENABLED in an instance/.test(
-      `${error}`,
-    );
-    if ((isLevel || isRefused) && text.includes('RECURSIVE')) return undefined;
-    // The level of `f(x')` is that of an action, even if f puts its argument under ENABLED.
-    if (/Init should be a state-level/.test(`${error}`)) return undefined;
+    if (refusals.test(`${error}`)) return undefined;
     throw new Error(`${error}\n${text}`, { cause: error });
   }
 }

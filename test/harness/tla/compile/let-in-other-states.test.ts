@@ -59,6 +59,22 @@ test('an argument in Init reads what the operator assigns', () => {
   expect(exitCodeOf(String.raw`Value == x'  F(e) == x \in 0..3 /\ y = e`, 'F(x + 0)')).toBe(0);
 });
 
+test('a value that is computed after an assignment keeps that assignment', () => {
+  const module = String.raw`EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Next == LET can == LET RECURSIVE R(_)  R(v) == ENABLED (x' = 1 /\ v = 2) IN R(x' + 1) IN x' = 1 - x /\ can`;
+  expect(run(module, 'INIT Init NEXT Next')).toMatchObject({ exitCode: 0, distinct: 2 });
+});
+
+test('an argument that would assign under a recursive ENABLED is refused by name', () => {
+  const module = String.raw`VARIABLE x
+RECURSIVE Can(_, _)  Can(p, now) == IF now THEN ENABLED p ELSE Can(p, TRUE)
+Init == x = 0
+Next == x' = 0 /\ Can(x' = 1, FALSE)`;
+  expect(run(module, 'INIT Init NEXT Next').report).toContain('argument of a RECURSIVE');
+});
+
 test('a value under a primed ENABLED is that of the next state', () => {
   const module = String.raw`EXTENDS Naturals
 VARIABLE x
@@ -68,19 +84,28 @@ Stays == [][LET low == x < 2 IN low => (ENABLED (low /\ Next))']_x`;
   expect(run(module, 'INIT Init NEXT Next PROPERTY Stays').exitCode).toBe(13);
 });
 
-test('an argument in an invariant keeps its value under ENABLED', () => {
-  const module = String.raw`EXTENDS Naturals
+test.each([
+  String.raw`Can(v) == ENABLED (x' = 0 /\ v = 0)  Zero == Can(x * 2)`,
+  String.raw`Can(f) == f[1] > 0 /\ ENABLED (x' = 0 /\ f[0] = 0)  Zero == Can([n \in Nat |-> x + n])`,
+  String.raw`f[n \in 0..1] == IF n = 0 THEN x = 0 ELSE ENABLED (x' = 0 /\ f[0] = TRUE)  Zero == f[1]`,
+])('a name in an invariant keeps its value under ENABLED: %s', (definitions) => {
+  const module = `EXTENDS Naturals
 VARIABLE x
 Init == x = 0
 Next == x' = (x + 1) % 4
-Can(v) == ENABLED (x' = 0 /\ v = 0)
-Zero == Can(x * 2)`;
+${definitions}`;
   expect(run(module, 'INIT Init NEXT Next INVARIANT Zero').exitCode).toBe(12);
 });
 
-test('a module is found that only a LET instantiates', () => {
-  const module = 'VARIABLE x\nInit == x = TRUE\nNext == LET I == INSTANCE Switch IN I!Flip';
-  const result = run(module, 'INIT Init NEXT Next', { Switch: "VARIABLE x\nFlip == x' = ~x" });
+test.each([
+  'Next == LET I == INSTANCE Switch IN I!Flip',
+  "J == INSTANCE Value WITH v <- LET I == INSTANCE Switch IN ~x  Next == x' = J!Get",
+])('a module is found that only a LET instantiates: %s', (next) => {
+  const module = `VARIABLE x\nInit == x = TRUE\n${next}`;
+  const result = run(module, 'INIT Init NEXT Next', {
+    Value: 'VARIABLE v\nGet == v',
+    Switch: "VARIABLE x\nFlip == x' = ~x",
+  });
   expect([result.exitCode, result.distinct]).toEqual([0, 2]);
 });
 
@@ -91,7 +116,7 @@ test.each([
   String.raw`RECURSIVE Do(_, _)  Do(n, v) == IF n = 1 THEN x' = v ELSE (x' = v) \cdot Do(n - 1, v)  Next == Do(10, (x + 1) % 4)`,
   String.raw`Next == LET RECURSIVE Do(_)  v == (x + 1) % 4  Do(n) == IF n = 1 THEN x' = v ELSE (x' = v) \cdot Do(n - 1) IN x' \in 0..3 /\ Do(10)`,
 ])('each action of a composition reads a value in its own state: %s', (next) => {
-  const module = String.raw`EXTENDS Naturals
+  const module = `EXTENDS Naturals
 VARIABLE x
 Init == x = 0
 ${next}

@@ -8,9 +8,9 @@ import { test } from './assignment.ts';
 import {
   bind,
   bindJs,
-  block,
   type Context,
   type Continuation,
+  deferred,
   fail,
   meaningOf,
   type OwnRule,
@@ -53,7 +53,7 @@ export function applyRule(
   if (isTest({ args: [expr.argument], body, defining: inside }))
     return test(expr, context, path, then);
   // Where the function is not applied, it is an ordinary value.
-  const value = block(inside);
+  const value = deferred(inside);
   const name = context.builder.fresh('v');
   const js = context.builder.expr(rule, value);
   context.out.push(`let ${name} = ${thunk(js, value.out)};`);

@@ -22,7 +22,8 @@ import {
   type Reading,
 } from './context.ts';
 import { ranksIn } from './level-here.ts';
-import { bindParameter, passArgument, thunk } from './parameters.ts';
+import { bindParameter, passArgument } from './parameters.ts';
+import { perState } from './per-state.ts';
 
 /** Binds the parameters of a JavaScript function. */
 export function bindPassed(
@@ -63,7 +64,6 @@ export function passEach(
 }
 
 export function passByName(argument: Argument, { arity, span }: Local, context: Context): string {
-  const { builder } = context;
   const { level } = argumentRank(argument, ranksIn(context));
   if (context.assigned !== undefined && (level >= 2 || context.reading === 'next'))
     forget(context, context.assigned);
@@ -72,9 +72,9 @@ export function passByName(argument: Argument, { arity, span }: Local, context: 
     if (meaning.kind === 'byName' && meaning.owner === context.owner) return meaning.js;
   }
   const closure = (reading: Reading): string => {
-    const inner: Context = { ...inAnyState(context), reading, out: [] };
     if (!isOperatorArgument(argument))
-      return `perStep(${thunk(builder.expr(argument, inner), inner.out)}, () => sn + pn)`;
+      return `readOnly(${perState(argument, level, { ...context, reading })})`;
+    const inner: Context = { ...inAnyState(context), reading, out: [] };
     // The operator may prime its own arguments, whose levels are not known here.
     const parameters = Array.from({ length: arity }, () => makeLocal('', 0, span));
     const local = makeLocal('', arity, span);

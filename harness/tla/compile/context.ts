@@ -35,6 +35,8 @@ export type Meaning =
       readonly current: Meaning | undefined;
       /** The level, taking the bindings of its names into account (level-here.ts). */
       readonly level: Level;
+      /** The name of a function that gives the value in any states, for the caller's reading and owner (per-state.ts). */
+      readonly variant?: (caller: Context) => string;
     }
   /** A parameter that holds a closure for each reading (by-name.ts). */
   | {

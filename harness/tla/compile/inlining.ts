@@ -70,16 +70,16 @@ function isPrimedName(expr: Expr): boolean {
 
 const primeNames = ["'", 'UNCHANGED'];
 const hasPrimedName = hasPart(isPrimedName);
-const escapesLevelCheck = hasPart((expr) =>
-  expr.kind === 'let'
-    ? expr.definitions.some(({ recursive }) => recursive)
-    : 'args' in expr && expr.args.some(isOperatorArgument),
-);
+const escapesLevelCheck = hasPart((expr) => {
+  if (expr.standsFor !== undefined && freeLocals(expr).size > 0) return true;
+  if (expr.kind === 'let') return expr.definitions.some(({ recursive }) => recursive);
+  return 'args' in expr && expr.args.some(isOperatorArgument);
+});
 const hasComposition = hasPart((expr) => expr.kind === 'builtin' && expr.name === '\\cdot');
 
 /**
- * The level check rejects a recursive operator that primes a parameter, unless it does so through an operator argument or
- * a RECURSIVE in a LET.
+ * The level check rejects a recursive operator that primes a parameter, unless it does so through an operator argument,
+ * a RECURSIVE in a LET, or the variable of a parametrised instance.
  */
 function primesParameter(definition: Definition): boolean {
   if (!definition.recursive) return mustInline(definition);

@@ -17,6 +17,7 @@ import {
 } from './context.ts';
 import { levelHere, named, ranksIn } from './level-here.ts';
 import { thunk } from './parameters.ts';
+import { declarationsIn, namedInAnyState } from './per-state.ts';
 
 /** Values are lazy unless the body certainly needs them. Operators become JavaScript functions. `isAction`: the body may assign. */
 export function compileLet<T>(
@@ -55,7 +56,11 @@ export function compileLet<T>(
         return isNeeded ? `const ${name} = ${js};` : `let ${name} = ${thunk(js, computed.out)};`;
       });
       const current: Meaning = { kind: isNeeded ? 'js' : 'lazy', js: name };
-      inner = bind(inner, local, named(definition.body, defining, isActive ? undefined : current));
+      inner = bind(
+        inner,
+        local,
+        namedInAnyState(definition.body, defining, isActive ? undefined : current),
+      );
       continue;
     }
     const operator =
@@ -81,22 +86,12 @@ function operatorOf(
   level: Level,
   context: Context,
 ): Operator {
-  const { builder, out } = context;
-  // Variants are compiled when a call needs them, and declared in this line.
-  const line = out.push('') - 1;
-  const names = new Map<string, string>();
-  const variant = ({ reading, owner }: Context, byName: ByName): string => {
-    const key = `${reading} ${byName} ${owner && builder.constant(owner)}`;
-    const known = names.get(key);
-    if (known !== undefined) return known;
-    const name = builder.fresh('f');
-    names.set(key, name);
-    const within = { ...inAnyState(operator.context), reading, owner };
-    const code = operatorFunction(operator, byName, within);
-    out[line] += `const ${name} = ${code};`;
-    return name;
-  };
-  const js = builder.fresh('f');
+  const declare = declarationsIn(context);
+  const variant = ({ reading, owner }: Context, byName: ByName): string =>
+    declare({ reading, owner }, String(byName), () =>
+      operatorFunction(operator, byName, { ...inAnyState(operator.context), reading, owner }),
+    );
+  const js = context.builder.fresh('f');
   const operator: Operator = {
     kind: 'operator',
     js,

@@ -11,7 +11,11 @@ export function levelHere(expr: Expr, context: Context): Level {
 }
 
 /** A call-by-name binding. Its level is computed once here, because it is read more often than it is bound. */
-export function named(expr: Expr, context: Context, current: Meaning | undefined): Meaning {
+export function named(
+  expr: Expr,
+  context: Context,
+  current: Meaning | undefined,
+): Extract<Meaning, { kind: 'named' }> {
   return { kind: 'named', expr, context, current, level: levelHere(expr, context) };
 }
 

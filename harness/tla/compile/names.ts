@@ -13,7 +13,7 @@ export function readLocal(local: Local, context: Context): string {
   return readMeaning(meaningOf(context, local), context);
 }
 
-function readMeaning(meaning: Meaning, context: Context): string {
+export function readMeaning(meaning: Meaning, context: Context): string {
   switch (meaning.kind) {
     case 'js':
       return meaning.js;
@@ -22,6 +22,8 @@ function readMeaning(meaning: Meaning, context: Context): string {
     case 'named':
       if (meaning.current !== undefined && isReadAlike(meaning, context))
         return readMeaning(meaning.current, context);
+      if (meaning.variant !== undefined && usesVariant(meaning, context))
+        return `${meaning.variant(context)}()`;
       return context.builder.expr(meaning.expr, usedIn(context, meaning.context));
     case 'byName':
       return `${closureOf(meaning, context)}()`;
@@ -30,6 +32,12 @@ function readMeaning(meaning: Meaning, context: Context): string {
     case 'operatorArgument':
       return fail('an operator was used as a value', context);
   }
+}
+
+/** A function cannot see which next-state registers an action has assigned. Under a mere prime, expanding in place is faster. */
+function usesVariant(meaning: Extract<Meaning, { kind: 'named' }>, context: Context): boolean {
+  if (context.shifts === meaning.context.shifts) return false;
+  return context.assigned === undefined || (meaning.level < 2 && context.reading === 'current');
 }
 
 const otherOwner =

@@ -15,6 +15,7 @@ import {
 import { levelHere, named } from './level-here.ts';
 import { force } from './names.ts';
 import { peek } from './peek.ts';
+import { namedInAnyState } from './per-state.ts';
 import { isPure } from './purity.ts';
 import { readsOf } from './reads.ts';
 
@@ -31,7 +32,9 @@ export function bindArguments(
       inner = bind(inner, parameter, { kind: 'operatorArgument', argument, context });
       continue;
     }
-    inner = bind(inner, parameter, named(argument, context, nameOnce(argument, context)));
+    const current = nameOnce(argument, context);
+    const name = current === undefined || argument.kind === 'local' ? named : namedInAnyState;
+    inner = bind(inner, parameter, name(argument, context, current));
   }
   return inner;
 }

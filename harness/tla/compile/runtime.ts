@@ -116,21 +116,36 @@ function lazily(compute: () => Value): () => Value {
   };
 }
 
-/** An argument that is passed by name. Its value is cached until the `version` of the registers changes. */
-function perStep(compute: () => Value, version: () => number): () => Value {
+/** Caches a value until the registers hold other values. While they are as now, `bound` gives it. */
+function perState(
+  compute: () => Value,
+  registers: () => readonly unknown[],
+  bound?: () => Value,
+): () => Value {
+  const boundAt = bound && registers();
   let kept: Value;
-  let keptAt = -1;
+  let keptAt: readonly unknown[] | undefined;
+  return () => {
+    const now = registers();
+    const isSame = (value: unknown, i: number): boolean => value === now[i];
+    if (bound !== undefined && boundAt?.every(isSame)) return bound();
+    if (!keptAt?.every(isSame)) kept = compute();
+    keptAt = now;
+    return kept;
+  };
+}
+
+/** An argument that is passed by name cannot assign a variable. */
+function readOnly(compute: () => Value): () => Value {
   return () => {
     try {
-      if (keptAt !== version()) kept = compute();
+      return compute();
     } catch (error) {
       if (!(error instanceof UnassignedError)) throw error;
       throw new EvaluationError(
         `${error.message}. Assigning it through an argument of a RECURSIVE or very deeply nested operator is not supported`,
       );
     }
-    keptAt = version();
-    return kept;
   };
 }
 
@@ -278,7 +293,8 @@ export const runtime = {
   keyOf,
   Rule,
   lazily,
-  perStep,
+  perState,
+  readOnly,
   less,
   lessEqual,
   makeFunction,

@@ -106,7 +106,8 @@ class LevelChecker {
     const { parameters } = definition;
     const summary: Summary = { ...this.measure(definition.body()), unfinished: false, parameters };
     this.running.delete(definition);
-    if (definition.recursive) this.refusePrimed(definition.name, parameters, definition.span);
+    if (definition.recursive)
+      this.refusePrimed(definition.name, parameters.slice(definition.leading), definition.span);
     if (this.earliest >= began) {
       this.summaries.set(definition, summary);
       this.earliest = outside;
@@ -204,7 +205,7 @@ class LevelChecker {
     if (recursive) this.refusePrimed(local.name, parameters, body.span);
   }
 
-  /** A recursive operator is a function of values, so it cannot prime a parameter. */
+  /** A recursive operator cannot prime its own parameters. Those of an enclosing instance do not count. */
   private refusePrimed(name: string, parameters: readonly Local[], span: Span): void {
     const primed = parameters.find((parameter) => (this.limits.get(parameter) ?? 3) < 2);
     if (primed !== undefined)

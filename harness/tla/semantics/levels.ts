@@ -161,6 +161,8 @@ function rankOfArgument(visit: Visit, argument: Argument, ranks: Ranks): Rank {
     case 'operatorLocal':
       return ranks(argument.local) ?? { level: 0 };
     case 'operatorBuiltin':
+      if (["'", 'UNCHANGED', '\\cdot'].includes(argument.name)) return { level: 2 };
+      if (argument.name === 'ENABLED') return { level: 1, raising: [false] };
       return { level: ['[]', '<>', '~>', '-+->'].includes(argument.name) ? 3 : 0 };
     default:
       return { level: exprLevel(visit, argument, ranks) };

@@ -1,4 +1,4 @@
-/** A LET definition or an argument has the value of the states in which it is used. The answers are TLC's. */
+/** A LET definition or an argument has the value of the states in which it is used. The answers follow from substituting it. */
 import { expect, test } from 'vitest';
 import { run } from '../run.ts';
 
@@ -17,7 +17,15 @@ const chain = Array.from(
   (_, i) => `f${i + 1}(v) == IF v > 5 THEN f${i}(v - 1) ELSE f${i}(v + 1)`,
 ).join('  ');
 
+const values = Array.from(
+  { length: 30 },
+  (_, i) => `a${i + 1} == IF a${i} > 5 THEN a${i} - 1 ELSE a${i} + 0`,
+).join('  ');
+const down = String.raw`RECURSIVE Down(_, _)  Down(v, n) == IF n = 0 THEN v ELSE IF v >= 0 /\ ENABLED (x' = 0) THEN Down((v + (IF ENABLED (x' = 1) THEN v ELSE 0)) \div 2, n - 1) ELSE 9`;
+
 const cases = {
+  'an argument that each level of a recursion reads around an ENABLED': `${down}  Value == Down(x' + 0, 40)`,
+  'a long chain of values that is passed by name': `${down}  Value == LET a0 == x' ${values} IN Down(a30, 1)`,
   'a number that a recursion passes to ENABLED': String.raw`RECURSIVE Can(_, _)  Can(v, n) == IF n = 0 THEN v > 0 /\ ENABLED (x' = 2 /\ v = 4) ELSE Can(v + 1, n - 1)  Value == IF Can(x' + 1, 1) THEN x' ELSE 9`,
   'a value that is undefined in the current state': String.raw`Value == IF x' = 0 THEN 0 ELSE LET a == (x * x) \div x IN a'`,
   'a definition of a primed variable that ENABLED assigns': `New == x'  Value == IF ENABLED (New = 2) THEN x' ELSE 9`,
@@ -125,4 +133,46 @@ Even == x % 2 = 0`;
     exitCode: 0,
     distinct: 2,
   });
+});
+
+const counter = `EXTENDS Naturals
+CONSTANT K
+VARIABLE c
+RECURSIVE After(_)  After(n) == IF n = 0 THEN c' ELSE K + After(n - 1)
+RECURSIVE Add(_)  Add(n) == IF n = 0 THEN c' = (c + K) % 4 ELSE Add(n - 1)`;
+
+test.each([
+  [
+    String.raw`Ap(Op(_), v) == Op(v)  Next == LET z == Ap(UNCHANGED, x) IN x' \in 0..3 /\ y' = IF z = (x' = x) THEN 0 ELSE 1`,
+    4,
+  ],
+  [
+    String.raw`RECURSIVE R(_, _)  R(n, v) == IF n = 0 THEN v >= 0 /\ ENABLED (x' = 0) ELSE R(n - 1, v)
+Next == x' = (x + 1) % 4 /\ LET f[n \in 0..1] == IF n = 0 THEN R(1, x') ELSE y' = x /\ f[0] = TRUE IN f[1]`,
+    5,
+  ],
+  [
+    String.raw`N(v) == INSTANCE Counter WITH c <- v, K <- 1  Next == x' \in 0..3 /\ y' = N(x)!After(2)`,
+    5,
+  ],
+  [String.raw`N(k) == INSTANCE Counter WITH c <- y, K <- k  Next == x' = x /\ N(2)!Add(2)`, 2],
+])('%s reaches %i states', (next, distinct) => {
+  const module = String.raw`EXTENDS Naturals
+VARIABLES x, y
+Init == x = 0 /\ y = 0
+${next}`;
+  expect(run(module, 'INIT Init NEXT Next', { Counter: counter })).toMatchObject({
+    exitCode: 0,
+    distinct,
+  });
+});
+
+test('a random value is drawn once, although it is passed by name', () => {
+  const module = `EXTENDS Naturals, TLC
+VARIABLE x
+Init == x = 0
+Next == x' = (x + 1) % 4
+${down}
+Same == LET r == RandomElement(x..1000) IN Down(r, 1) = r`;
+  expect(run(module, 'INIT Init NEXT Next INVARIANT Same').exitCode).toBe(0);
 });

@@ -251,3 +251,19 @@ export function isHoistable(expr: Expr): boolean {
       return isClosedConstant(expr);
   }
 }
+
+const infiniteSets = new Set(['Nat', 'Int', 'Real', 'Seq', 'STRING']);
+
+/** Whether the set is syntactically infinite, such as Nat. Its subsets and functions over it stay lazy. */
+export function isInfinite(set: Expr): boolean {
+  return (
+    set.kind === 'call' &&
+    set.definition.native !== undefined &&
+    set.definition.override === undefined &&
+    infiniteSets.has(set.definition.name)
+  );
+}
+
+export function isLazyFunction({ self, bindings }: Extract<Expr, { kind: 'function' }>): boolean {
+  return self !== undefined || bindings.some((binding) => isInfinite(binding.set));
+}

@@ -7,6 +7,7 @@ import {
   type Context,
   type Continuation,
   fail,
+  forget,
   meaningOf,
   type Path,
   primed,
@@ -33,12 +34,6 @@ export function test(expr: Expr, context: Context, path: Path, then: Continuatio
   else context.out.push(`${counts.asked}++;`, `if (${js}) {`, `${counts.held}++;`);
   then.emit(context, { ...path, open: false });
   context.out.push('}');
-}
-
-/** Clears unassigned next-state registers, so that called definitions do not read values left by an earlier path. */
-export function forget(context: Context, known: readonly Assignment[]): void {
-  for (const [i, assigned] of known.entries())
-    if (assigned === 'no') context.out.push(`p${i} = undefined; pn++;`);
 }
 
 function assign(path: Path, index: number, how: Assignment): Path {

@@ -11,19 +11,19 @@ import {
   makeLocal,
 } from '../semantics/ir.ts';
 import { argumentRank } from '../semantics/levels.ts';
-import { forget } from './assignment.ts';
+import { cachedByState } from './any-state.ts';
 import {
   type ByName,
   bind,
   block,
   type Context,
+  forget,
   inAnyState,
   meaningOf,
   type Reading,
 } from './context.ts';
 import { ranksIn } from './level-here.ts';
 import { bindParameter, passArgument } from './parameters.ts';
-import { perState } from './per-state.ts';
 
 /** Binds the parameters of a JavaScript function. */
 export function bindPassed(
@@ -73,7 +73,7 @@ export function passByName(argument: Argument, { arity, span }: Local, context: 
   }
   const closure = (reading: Reading): string => {
     if (!isOperatorArgument(argument))
-      return `readOnly(${perState(argument, level, { ...context, reading })})`;
+      return `readOnly(${cachedByState(argument, level, { ...context, reading })})`;
     const inner: Context = { ...inAnyState(context), reading, out: [] };
     // The operator may prime its own arguments, whose levels are not known here.
     const parameters = Array.from({ length: arity }, () => makeLocal('', 0, span));

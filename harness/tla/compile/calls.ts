@@ -12,13 +12,13 @@ import { definitionLevel } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import type { Span } from '../syntax/ast.ts';
 import { lazyParameters } from './analysis.ts';
-import { forget } from './assignment.ts';
 import { passByName, passEach } from './by-name.ts';
 import {
   bind,
   block,
   type Context,
   fail,
+  forget,
   isReadAlike,
   type Meaning,
   meaningOf,

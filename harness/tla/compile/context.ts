@@ -35,8 +35,10 @@ export type Meaning =
       readonly current: Meaning | undefined;
       /** The level, taking the bindings of its names into account (level-here.ts). */
       readonly level: Level;
-      /** The name of a function that gives the value in any states, for the caller's reading and owner (per-state.ts). */
+      /** The name of a function that gives the value in any states, for the caller's reading and owner (any-state.ts). */
       readonly variant?: (caller: Context) => string;
+      /** Set for a recursive function in its own body, where it cannot be expanded. */
+      readonly isSelf?: true;
     }
   /** A parameter that holds a closure for each reading (by-name.ts). */
   | {
@@ -247,4 +249,10 @@ export function isReadAlike(
 /** An expression that throws when it is computed. */
 export function fail(message: string, context: Context): string {
   return `raise(${context.builder.constant(message)})`;
+}
+
+/** Clears unassigned next-state registers, so that called definitions do not read values left by an earlier path. */
+export function forget(context: Context, known: readonly Assignment[]): void {
+  for (const [i, assigned] of known.entries())
+    if (assigned === 'no') context.out.push(`p${i} = undefined; pn++;`);
 }

@@ -81,7 +81,8 @@ export class Definitions {
   ): MemoizedDefinition | undefined {
     const reads = readsOf([definition.body()], reading);
     if (reads[reading === 'current' ? 'next' : 'current'].size > 0) return undefined;
-    const variables = [...reads[reading]];
+    // A constant may mention a variable in an unused LET, and is also evaluated before any state exists.
+    const variables = definitionLevel(definition) === 0 ? [] : [...reads[reading]];
     const width = variables.length + plain.parameters.length;
     if (width === 0) return undefined;
     let memo = this.memos.get(definition);

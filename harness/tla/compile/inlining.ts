@@ -10,10 +10,9 @@ import {
 } from '../semantics/ir.ts';
 import { argumentRank } from '../semantics/levels.ts';
 import { parts } from '../semantics/walk.ts';
-import { freeLocals, isCheap } from './analysis.ts';
+import { freeLocals, isCheap, isLazyFunction } from './analysis.ts';
 import { type ByName, type Context, findMeaning, type Meaning } from './context.ts';
 import { ranksIn } from './level-here.ts';
-import { isLazyFunction } from './loops.ts';
 import { calledBy, hasEnabled, hasPart, mayBeInfinite } from './purity.ts';
 
 /**
@@ -110,11 +109,11 @@ function givesPriming(args: readonly Argument[], context: Context): boolean {
   return args.filter(isOperatorArgument).some((argument) => {
     if (argument.kind === 'operatorBuiltin')
       return [...primeNames, 'ENABLED', '\\cdot'].includes(argument.name);
-    if (argument.kind === 'lambda') return someReached(argument.body, context, changesState);
+    if (argument.kind === 'lambda') return mayChangeState(argument.body, context);
     if (argument.kind === 'operatorLocal') {
       const meaning = findMeaning(context, argument.local);
       if (meaning?.kind !== 'operator') return meaning?.kind === 'byName' || isPriming(meaning);
-      return someReached(meaning.body, meaning.context, changesState);
+      return mayChangeState(meaning.body, meaning.context);
     }
     return (
       isPrimingName(argument) ||
@@ -127,6 +126,11 @@ function givesPriming(args: readonly Argument[], context: Context): boolean {
 
 const hasOwnStates = (body: Expr): boolean => hasEnabled(body) || hasComposition(body);
 const changesState = (body: Expr): boolean => primesNames(body) || hasOwnStates(body);
+
+/** Whether the expression may read a bound name in other states than its own. */
+export function mayChangeState(expr: Expr, context: Context): boolean {
+  return someReached(expr, context, changesState);
+}
 
 /** Whether this body or that of a LET operator that it calls passes the test, or calls a priming operator parameter. */
 function someReached(body: Expr, context: Context, test: (body: Expr) => boolean): boolean {

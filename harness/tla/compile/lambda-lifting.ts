@@ -51,13 +51,15 @@ export function carry(expr: Expr, context: Context): Carried | undefined {
       }
       return { kind: 'js', js: name };
     }
-    if (meaning.kind !== 'named') return undefined;
+    if (meaning.kind !== 'named' || meaning.isSelf) return undefined;
     const bindings = bindingsInside(freeLocals(meaning.expr), meaning.context);
     if (bindings === undefined) return undefined;
     named.push(meaning.expr);
     const defining: Context = { ...meaning.context, out, bindings: bindings.all };
     const current = meaning.current === undefined ? undefined : nameOnce(meaning.expr, defining);
-    return { ...meaning, context: defining, current };
+    // Its variants are declared outside the new function.
+    const { variant: _, ...rest } = meaning;
+    return { ...rest, context: defining, current };
   };
   const bindingsInside = (
     locals: ReadonlySet<Local>,

@@ -3,7 +3,7 @@
 import type { Expr, LetDefinition, Level, Local } from '../semantics/ir.ts';
 import { ranksInLet } from '../semantics/levels.ts';
 import { freeLocals, isCheap, strictLocals } from './analysis.ts';
-import { forget } from './assignment.ts';
+import { declarationsIn, namedInAnyState } from './any-state.ts';
 import { operatorFunction } from './by-name.ts';
 import {
   type ByName,
@@ -12,12 +12,12 @@ import {
   type Context,
   deferred,
   fail,
+  forget,
   inAnyState,
   type Meaning,
 } from './context.ts';
 import { levelHere, named, ranksIn } from './level-here.ts';
 import { thunk } from './parameters.ts';
-import { declarationsIn, namedInAnyState } from './per-state.ts';
 
 /** Values are lazy unless the body certainly needs them. Operators become JavaScript functions. `isAction`: the body may assign. */
 export function compileLet<T>(

@@ -1,10 +1,9 @@
 /** Compiles constructs that iterate over a set: quantifiers, CHOOSE, set comprehensions and function constructors. */
 import type { Binding, Expr } from '../semantics/ir.ts';
 import { enumerationMax } from '../values/value.ts';
-import { isCheap } from './analysis.ts';
-import { bind, bindJs, block, type Context } from './context.ts';
-import { named } from './level-here.ts';
-import { hasEnabled } from './purity.ts';
+import { isCheap, isInfinite, isLazyFunction } from './analysis.ts';
+import { bindSelf } from './any-state.ts';
+import { bindJs, block, type Context } from './context.ts';
 
 /**
  * Emits one loop per binding, with `body` in the innermost. The sets are evaluated first, from left to right. As in
@@ -130,18 +129,6 @@ export function chooseFrom(expr: Extract<Expr, { kind: 'choose' }>, context: Con
   return result;
 }
 
-const infiniteSets = new Set(['Nat', 'Int', 'Real', 'Seq', 'STRING']);
-
-/** Whether the set is syntactically infinite, such as Nat. Its subsets and functions over it stay lazy. */
-function isInfinite(set: Expr): boolean {
-  return (
-    set.kind === 'call' &&
-    set.definition.native !== undefined &&
-    set.definition.override === undefined &&
-    infiniteSets.has(set.definition.name)
-  );
-}
-
 /** Whether the set may be too large to enumerate in memory, so that it should be iterated or stay lazy. */
 function isLarge(set: Expr): boolean {
   if (isInfinite(set)) return true;
@@ -164,10 +151,6 @@ function isLarge(set: Expr): boolean {
 export function isEagerConstructor(expr: Expr): boolean {
   if (expr.kind === 'filter') return !isLarge(expr.binding.set);
   return expr.kind === 'map' || (expr.kind === 'function' && !isLazyFunction(expr));
-}
-
-export function isLazyFunction({ self, bindings }: Extract<Expr, { kind: 'function' }>): boolean {
-  return self !== undefined || bindings.some((binding) => isInfinite(binding.set));
 }
 
 export function filterOf(expr: Extract<Expr, { kind: 'filter' }>, context: Context): string {
@@ -221,15 +204,11 @@ export function functionLiteral(
   if (!isLazyFunction(expr)) return eagerFunction(expr, whole, context);
   const item = builder.fresh('x');
   const self = builder.fresh('x');
-  let inner = block(context);
-  if (expr.self !== undefined) {
-    // ENABLED reuses the next-state registers that this rule reads, so the function is defined again there.
-    const isMoved =
-      context.reading === 'next' && context.enabledDepth === undefined && hasEnabled(expr.body);
-    const value = { kind: 'js', js: self } as const;
-    inner = bind(inner, expr.self, isMoved ? named(expr, context, value) : value);
-  }
-  inner = bindArgument(expr.bindings, item, inner);
+  const scope =
+    expr.self === undefined
+      ? context
+      : bindSelf(expr, expr.self, context, { kind: 'js', js: self });
+  const inner = bindArgument(expr.bindings, item, block(scope));
   const js = builder.expr(expr.body, inner);
   out.push(
     `const ${self} = new Rule(asDomain(${whole}), (${item}) => { ${inner.out.join('\n')} return ${js}; });`,

@@ -2,6 +2,7 @@
 
 import { type Argument, type Expr, isOperatorArgument, type Local } from '../semantics/ir.ts';
 import { freeLocals, isCheap, isHoistable } from './analysis.ts';
+import { namedInAnyState } from './any-state.ts';
 import {
   bind,
   block,
@@ -15,7 +16,6 @@ import {
 import { levelHere, named } from './level-here.ts';
 import { force } from './names.ts';
 import { peek } from './peek.ts';
-import { namedInAnyState } from './per-state.ts';
 import { isPure } from './purity.ts';
 import { readsOf } from './reads.ts';
 

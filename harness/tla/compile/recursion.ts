@@ -7,13 +7,13 @@
 import type { Argument, Expr, Local } from '../semantics/ir.ts';
 import { isOperatorArgument } from '../semantics/ir.ts';
 import { argumentRank, levelOf } from '../semantics/levels.ts';
-import { forget } from './assignment.ts';
 import { bindPassed, passEach } from './by-name.ts';
 import {
   type Assignment,
   type ByName,
   type Context,
   type Continuation,
+  forget,
   inAnyState,
   type Path,
   type Recursions,

@@ -117,7 +117,7 @@ function lazily(compute: () => Value): () => Value {
 }
 
 /** Caches a value until the registers hold other values. While they are as now, `bound` gives it. */
-function perState(
+function cachedByState(
   compute: () => Value,
   registers: () => readonly unknown[],
   bound?: () => Value,
@@ -293,7 +293,7 @@ export const runtime = {
   keyOf,
   Rule,
   lazily,
-  perState,
+  cachedByState,
   readOnly,
   less,
   lessEqual,

@@ -244,9 +244,10 @@ class LevelChecker {
       return this.all(args.filter((_, i) => !native.unmentioned?.includes(i)));
     }
     const summary = this.summary(expr.definition);
-    if (summary === undefined)
-      return this.all([...expr.args.map((argument) => this.argument(argument)), unfinished]);
-    return this.apply(summary, expr.args, expr.span);
+    if (summary !== undefined) return this.apply(summary, expr.args, expr.span);
+    // A recursive call passes the parameters of its instance on as they are.
+    const own = expr.args.slice(expr.definition.leading);
+    return this.all([...own.map((argument) => this.argument(argument)), unfinished]);
   }
 
   private callLocal(expr: Expr & { kind: 'callLocal' }): Measure {

@@ -96,6 +96,8 @@ test.each([
   String.raw`Can(v) == ENABLED (x' = 0 /\ v = 0)  Zero == Can(x * 2)`,
   String.raw`Can(f) == f[1] > 0 /\ ENABLED (x' = 0 /\ f[0] = 0)  Zero == Can([n \in Nat |-> x + n])`,
   String.raw`f[n \in 0..1] == IF n = 0 THEN x = 0 ELSE ENABLED (x' = 0 /\ f[0] = TRUE)  Zero == f[1]`,
+  String.raw`Zero == LET g[i \in 0..1] == IF i = 0 THEN x = 1 ELSE ENABLED g[i - 1] IN ~ENABLED (x' = 1 /\ g[1]')`,
+  String.raw`Zero == LET g[i \in 0..1] == IF i = 0 THEN x = 1 ELSE ENABLED (x' = 0 /\ g[i - 1])  f[j \in 0..1] == IF j = 0 THEN g[1] ELSE f[j - 1] IN ~ENABLED (x' = 1 /\ f[1]')`,
 ])('a name in an invariant keeps its value under ENABLED: %s', (definitions) => {
   const module = `EXTENDS Naturals
 VARIABLE x
@@ -138,6 +140,7 @@ Even == x % 2 = 0`;
 const counter = `EXTENDS Naturals
 CONSTANT K
 VARIABLE c
+RECURSIVE Now(_)  Now(n) == IF n = 0 THEN c ELSE K + Now(n - 1)
 RECURSIVE After(_)  After(n) == IF n = 0 THEN c' ELSE K + After(n - 1)
 RECURSIVE Add(_)  Add(n) == IF n = 0 THEN c' = (c + K) % 4 ELSE Add(n - 1)`;
 
@@ -156,6 +159,14 @@ Next == x' = (x + 1) % 4 /\ LET f[n \in 0..1] == IF n = 0 THEN R(1, x') ELSE y' 
     5,
   ],
   [String.raw`N(k) == INSTANCE Counter WITH c <- y, K <- k  Next == x' = x /\ N(2)!Add(2)`, 2],
+  [
+    String.raw`RECURSIVE R(_)  R(n) == LET unused == x IN IF n = 0 THEN 0 ELSE R(n - 1)  ASSUME R(1) = 0  Next == x' = R(x) /\ y' = y`,
+    1,
+  ],
+  [
+    String.raw`Next == x' = 1 - x /\ LET new == x' + 0 IN y' = (LET N(k) == INSTANCE Counter WITH c <- x, K <- k IN N(1)!Now(1))'`,
+    3,
+  ],
 ])('%s reaches %i states', (next, distinct) => {
   const module = String.raw`EXTENDS Naturals
 VARIABLES x, y

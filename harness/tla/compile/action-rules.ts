@@ -2,12 +2,11 @@
  * Compiles `[x \in S |-> A][e]`, where A is an action or has disjuncts. TLC evaluates the body as an action unless it
  * has already tabulated the function (splits.ts). A recursive function is treated like a recursive operator.
  */
-
 import { type Expr, type Local, makeLocal } from '../semantics/ir.ts';
 import { resolveOverride } from '../semantics/override.ts';
-import { bindSelf } from './any-state.ts';
 import { test } from './assignment.ts';
 import {
+  bind,
   bindJs,
   type Context,
   type Continuation,
@@ -17,7 +16,7 @@ import {
   type OwnRule,
   type Path,
 } from './context.ts';
-import { bindArguments, thunk } from './parameters.ts';
+import { bindArguments, isUnsettled, thunk } from './parameters.ts';
 import { callRecursive, isTest } from './recursion.ts';
 import { type FunctionRule, ruleOf, splits } from './splits.ts';
 
@@ -58,7 +57,9 @@ export function applyRule(
   const name = context.builder.fresh('v');
   const js = context.builder.expr(rule, value);
   context.out.push(`let ${name} = ${thunk(js, value.out)};`);
-  const withSelf = bindSelf(rule, rule.self, inside, { kind: 'lazy', js: name });
+  // In Init it reads the registers that an ENABLED in its body reuses, so it is created before that.
+  if (context.initial && !isUnsettled(rule, inside)) context.out.push(`${name} = ${name}();`);
+  const withSelf = bind(inside, rule.self, { kind: 'lazy', js: name });
   const own: OwnRule = { self: rule.self, parameter, body, domain, defining: withSelf };
   callRule(own, expr, { ...context, ownRule: own }, path, then);
 }

@@ -1,7 +1,6 @@
 /** Values that are read in other states than where they were bound. Each is cached by the registers that it can read. */
-import type { Expr, Level, Local } from '../semantics/ir.ts';
-import { bind, type Context, findMeaning, inAnyState, type Meaning } from './context.ts';
-import { mayChangeState } from './inlining.ts';
+import type { Expr, Level } from '../semantics/ir.ts';
+import { type Context, inAnyState, type Meaning } from './context.ts';
 import { named } from './level-here.ts';
 import { readMeaning } from './names.ts';
 
@@ -21,42 +20,15 @@ export function namedInAnyState(
   current: Meaning | undefined,
 ): Meaning {
   const meaning = named(expr, context, current);
-  return meaning.level === 0
-    ? meaning
-    : { ...meaning, variant: variantsOf(meaning, () => context) };
-}
-
-/** Binds the name of a recursive function for its own body, which may apply it in other states than those of `current`. */
-export function bindSelf(expr: Expr, self: Local, context: Context, current: Meaning): Context {
-  const plain = bind(context, self, current);
-  if (!mayChangeState(expr, context)) return plain;
-  const meaning = named(expr, context, current);
-  // A variant's body uses the same variants, so compiling ends.
-  const outer = findMeaning(context, self);
-  const variant = (outer?.kind === 'named' && outer.variant) || variantsOf(meaning, () => inner);
-  const name: Expr = { kind: 'local', local: self, span: expr.span };
-  const inner: Context = bind(context, self, {
-    ...meaning,
-    expr: name,
-    context: plain,
-    variant,
-    isSelf: true,
-  });
-  return inner;
-}
-
-/** `scope` gives the names that the expression sees. */
-function variantsOf(
-  { expr, level, context, current }: Extract<Meaning, { kind: 'named' }>,
-  scope: () => Context,
-): (caller: Context) => string {
+  if (meaning.level === 0) return meaning;
   const declare = declarationsIn(context);
-  return ({ reading, owner }) =>
+  const variant = ({ reading, owner }: Context): string =>
     declare({ reading, owner }, '', () => {
-      const isAlike = level < 2 && reading === context.reading && owner === context.owner;
-      const within = { ...scope(), reading, owner, initial: context.initial && reading === 'next' };
-      return cachedByState(expr, level, within, isAlike ? current : undefined);
+      const isAlike = meaning.level < 2 && reading === context.reading && owner === context.owner;
+      const within = { ...context, reading, owner, initial: context.initial && reading === 'next' };
+      return cachedByState(expr, meaning.level, within, isAlike ? current : undefined);
     });
+  return { ...meaning, variant };
 }
 
 type Declare = (
@@ -79,4 +51,16 @@ export function declarationsIn({ builder, out }: Context): Declare {
     out[line] += `const ${name} = ${code};`;
     return name;
   };
+}
+
+/** The functions through which the runtime reads and restores the registers with these indexes. */
+export function registerAccessors(indexes: readonly number[]): readonly string[] {
+  const [current, next] = [indexes.map((i) => `s${i}`), indexes.map((i) => `p${i}`)];
+  const all = [...current, ...next];
+  return [
+    `function currentRegisters() { return [${current}]; }`,
+    `function nextRegisters() { return [${next}]; }`,
+    `function allRegisters() { return [${all}]; }`,
+    `function setRegisters(values) { [${all}] = values; sn++; pn++; }`,
+  ];
 }

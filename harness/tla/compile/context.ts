@@ -37,8 +37,6 @@ export type Meaning =
       readonly level: Level;
       /** The name of a function that gives the value in any states, for the caller's reading and owner (any-state.ts). */
       readonly variant?: (caller: Context) => string;
-      /** Set for a recursive function in its own body, where it cannot be expanded. */
-      readonly isSelf?: true;
     }
   /** A parameter that holds a closure for each reading (by-name.ts). */
   | {

@@ -51,7 +51,7 @@ export function carry(expr: Expr, context: Context): Carried | undefined {
       }
       return { kind: 'js', js: name };
     }
-    if (meaning.kind !== 'named' || meaning.isSelf) return undefined;
+    if (meaning.kind !== 'named') return undefined;
     const bindings = bindingsInside(freeLocals(meaning.expr), meaning.context);
     if (bindings === undefined) return undefined;
     named.push(meaning.expr);

@@ -2,8 +2,8 @@
 import type { Binding, Expr } from '../semantics/ir.ts';
 import { enumerationMax } from '../values/value.ts';
 import { isCheap, isInfinite, isLazyFunction } from './analysis.ts';
-import { bindSelf } from './any-state.ts';
 import { bindJs, block, type Context } from './context.ts';
+import { mayChangeState } from './inlining.ts';
 
 /**
  * Emits one loop per binding, with `body` in the innermost. The sets are evaluated first, from left to right. As in
@@ -204,15 +204,15 @@ export function functionLiteral(
   if (!isLazyFunction(expr)) return eagerFunction(expr, whole, context);
   const item = builder.fresh('x');
   const self = builder.fresh('x');
-  const scope =
-    expr.self === undefined
-      ? context
-      : bindSelf(expr, expr.self, context, { kind: 'js', js: self });
-  const inner = bindArgument(expr.bindings, item, block(scope));
+  let inner = block(context);
+  if (expr.self !== undefined) inner = bindJs(inner, expr.self, self);
+  inner = bindArgument(expr.bindings, item, inner);
   const js = builder.expr(expr.body, inner);
-  out.push(
-    `const ${self} = new Rule(asDomain(${whole}), (${item}) => { ${inner.out.join('\n')} return ${js}; });`,
-  );
+  const rule = `(${item}) => { ${inner.out.join('\n')} return ${js}; }`;
+  // In its own body, a function's name is a bound name: it has the same value under a prime or ENABLED.
+  const isPinned = expr.self !== undefined && mayChangeState(expr, context);
+  const apply = isPinned ? `pinned(${rule}, allRegisters, setRegisters)` : rule;
+  out.push(`const ${self} = new Rule(asDomain(${whole}), ${apply});`);
   return self;
 }
 

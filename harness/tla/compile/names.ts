@@ -1,14 +1,6 @@
 /** Compiles references to names: variables in either state, parameters, bound names and LET definitions. */
 import type { Local } from '../semantics/ir.ts';
-import {
-  type Context,
-  fail,
-  forget,
-  isReadAlike,
-  type Meaning,
-  meaningOf,
-  usedIn,
-} from './context.ts';
+import { type Context, fail, isReadAlike, type Meaning, meaningOf, usedIn } from './context.ts';
 
 export function readVariable(index: number, context: Context): string {
   if (context.reading === 'current') return `s${index}`;
@@ -30,7 +22,9 @@ export function readMeaning(meaning: Meaning, context: Context): string {
     case 'named':
       if (meaning.current !== undefined && isReadAlike(meaning, context))
         return readMeaning(meaning.current, context);
-      return readElsewhere(meaning, context);
+      if (meaning.variant !== undefined && usesVariant(meaning, context))
+        return `${meaning.variant(context)}()`;
+      return context.builder.expr(meaning.expr, usedIn(context, meaning.context));
     case 'byName':
       return `${closureOf(meaning, context)}()`;
     case 'function':
@@ -40,14 +34,10 @@ export function readMeaning(meaning: Meaning, context: Context): string {
   }
 }
 
-/** Under a mere prime, and where an action has assigned what it reads, a value is faster expanded in place. */
-function readElsewhere(meaning: Extract<Meaning, { kind: 'named' }>, context: Context): string {
-  const assigned = meaning.level >= 2 || context.reading === 'next' ? context.assigned : undefined;
-  const isInPlace = context.shifts === meaning.context.shifts || assigned !== undefined;
-  if (meaning.variant === undefined || (isInPlace && !meaning.isSelf))
-    return context.builder.expr(meaning.expr, usedIn(context, meaning.context));
-  forget(context, assigned ?? []);
-  return `${meaning.variant(context)}()`;
+/** A function cannot see which next-state registers an action has assigned. Under a mere prime, expanding in place is faster. */
+function usesVariant(meaning: Extract<Meaning, { kind: 'named' }>, context: Context): boolean {
+  if (context.shifts === meaning.context.shifts) return false;
+  return context.assigned === undefined || (meaning.level < 2 && context.reading === 'current');
 }
 
 const otherOwner =

@@ -4,11 +4,13 @@
  * that was loaded. Its source is made of the engine's own identifiers and numbers only; every name and string of the
  * specification stays in the table `K`.
  */
+
 import { DiagnosticError } from '../diagnostic.ts';
 import type { Argument, Definition, Expr, Owner, Variable } from '../semantics/ir.ts';
 import { definitionLevel } from '../semantics/levels.ts';
 import type { Value } from '../values/value.ts';
 import { compileAction } from './action.ts';
+import { registerAccessors } from './any-state.ts';
 import { Assembly } from './assembly.ts';
 import { operatorFunction } from './by-name.ts';
 import { compileArgument } from './calls.ts';
@@ -336,9 +338,7 @@ class ProgramBuilder implements Builder {
       ...this.assembly.table.map((_, i) => `const k${i} = K[${i}];`),
       registers.length === 0 ? '' : `var ${registers.join(', ')};`,
       'var sn = 0, pn = 0;',
-      `function currentRegisters() { return [${all.map((i) => `s${i}`)}]; }`,
-      `function nextRegisters() { return [${all.map((i) => `p${i}`)}]; }`,
-      'function allRegisters() { return [...currentRegisters(), ...nextRegisters()]; }',
+      ...registerAccessors(all),
       '// The registers of the next state are not those of the codes in T: it was taken from a memo.',
       'var stale = false;',
       'function settle() { loadNext(T, 0); }',

@@ -135,6 +135,25 @@ function cachedByState(
   };
 }
 
+/** A rule that is always evaluated with the registers as they are now. */
+function pinned(
+  rule: (argument: Value) => Value,
+  registers: () => readonly unknown[],
+  set: (values: readonly unknown[]) => void,
+): (argument: Value) => Value {
+  const own = registers();
+  return (argument) => {
+    const outer = registers();
+    if (own.every((value, i) => value === outer[i])) return rule(argument);
+    set(own);
+    try {
+      return rule(argument);
+    } finally {
+      set(outer);
+    }
+  };
+}
+
 /** An argument that is passed by name cannot assign a variable. */
 function readOnly(compute: () => Value): () => Value {
   return () => {
@@ -294,6 +313,7 @@ export const runtime = {
   Rule,
   lazily,
   cachedByState,
+  pinned,
   readOnly,
   less,
   lessEqual,

@@ -24,6 +24,8 @@ const values = Array.from(
 const down = String.raw`RECURSIVE Down(_, _)  Down(v, n) == IF n = 0 THEN v ELSE IF v >= 0 /\ ENABLED (x' = 0) THEN Down((v + (IF ENABLED (x' = 1) THEN v ELSE 0)) \div 2, n - 1) ELSE 9`;
 
 const cases = {
+  "a function's own name under a prime": String.raw`Value == LET f[n \in 0..1] == IF n = 0 THEN x ELSE f[0]' IN (x' + f[1]) - x`,
+  "a function's own name under ENABLED": String.raw`Value == LET f[n \in 0..1] == IF n = 0 THEN x' ELSE IF ENABLED (x' = 7 /\ f[0] = 7) THEN 9 ELSE f[0] IN f[1]`,
   'an argument that each level of a recursion reads around an ENABLED': `${down}  Value == Down(x' + 0, 40)`,
   'a long chain of values that is passed by name': `${down}  Value == LET a0 == x' ${values} IN Down(a30, 1)`,
   'a number that a recursion passes to ENABLED': String.raw`RECURSIVE Can(_, _)  Can(v, n) == IF n = 0 THEN v > 0 /\ ENABLED (x' = 2 /\ v = 4) ELSE Can(v + 1, n - 1)  Value == IF Can(x' + 1, 1) THEN x' ELSE 9`,

@@ -113,7 +113,11 @@ function valueName(expr: Expr, context: Context): string | undefined {
 export function unchanged(expr: Expr, context: Context, path: Path, then: Continuation): void {
   const value = valueName(expr, context);
   if (value !== undefined) {
-    const message = `${value} is not a variable, so it cannot appear in an UNCHANGED that assigns variables`;
+    const why =
+      context.recursions === undefined
+        ? ''
+        : '; a RECURSIVE action receives only the values of its arguments, and of those of its INSTANCE';
+    const message = `${value} is not a variable, so it cannot appear in an UNCHANGED that assigns variables${why}`;
     context.out.push(`${fail(message, context)};`);
     return;
   }

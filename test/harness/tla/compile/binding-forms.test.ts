@@ -2,18 +2,18 @@
 import { expect, test } from 'vitest';
 import { pairOf, stepsOf } from './binding-forms.ts';
 
-const seeds = 60;
+/** The seeds whose bound form has a level error. SANY reports the same, except for INIT: see the engine's README. */
+const refused = new Map([
+  [0, 'primed twice'],
+  [28, 'INIT Init should be a state-level formula'],
+  ...[6, 9, 16, 33, 57].map((seed) => [seed, 'cannot prime its parameter'] as const),
+]);
 
 test('an action has the same steps with its subexpressions bound to names', () => {
-  let compared = 0;
-  for (let seed = 0; seed < seeds; seed++) {
-    const pair = pairOf(seed);
-    const steps = stepsOf(pair.bound);
-    if (steps === undefined) continue;
-    expect(steps, `seed ${seed}:\n${Object.values(pair.bound).join('\n')}\n`).toEqual(
-      stepsOf(pair.plain),
-    );
-    compared++;
+  for (let seed = 0; seed < 60; seed++) {
+    const { bound, plain } = pairOf(seed);
+    const text = `seed ${seed}:\n${Object.values(bound).join('\n')}\n`;
+    if (refused.has(seed)) expect(() => stepsOf(bound), text).toThrow(refused.get(seed));
+    else expect(stepsOf(bound), text).toEqual(stepsOf(plain));
   }
-  expect(compared).toBeGreaterThan(0.7 * seeds);
 });

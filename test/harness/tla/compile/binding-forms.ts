@@ -226,14 +226,8 @@ const outer = String.raw`I == INSTANCE Inner WITH x <- 2 - x
 Init == ${anyState}  Next == x' \in 0..2 /\ y' \in 0..2 /\ I!Next  Moves == I!Moves`;
 const config = { text: 'INIT Init NEXT Next INVARIANT Moves', file: 'Test.cfg' };
 
-/**
- * Level errors: a recursive operator may not prime its parameter, and `f(x')` is an action even if the parameter f puts
- * it under ENABLED. The last refusal is listed in the engine's README.
- */
-const refusals = /TLA310|CFG205|cannot refer to the next state of an ENABLED in an instance/;
-
-/** The steps from each state: as generated, as tested, and as ENABLED in an invariant finds them. Undefined if refused. */
-export function stepsOf(files: Files): string[] | undefined {
+/** The steps from each state: as generated, as tested, and as ENABLED in an invariant finds them. */
+export function stepsOf(files: Files): string[] {
   const resolver = memoryResolver(files);
   const text = Object.values(files).join('\n');
   try {
@@ -245,7 +239,6 @@ export function stepsOf(files: Files): string[] | undefined {
       return JSON.stringify([from, [...generated].sort(), tested, spec.violatedInvariant(from)]);
     });
   } catch (error) {
-    if (refusals.test(`${error}`)) return undefined;
     throw new Error(`${error}\n${text}`, { cause: error });
   }
 }

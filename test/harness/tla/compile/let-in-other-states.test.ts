@@ -189,3 +189,11 @@ ${down}
 Same == LET r == RandomElement(x..1000) IN Down(r, 1) = r`;
   expect(run(module, 'INIT Init NEXT Next INVARIANT Same').exitCode).toBe(0);
 });
+
+test("UNCHANGED of an instance's parameter in a recursive action is refused by name", () => {
+  const module =
+    'VARIABLE x\nN(v) == INSTANCE Idle WITH c <- v\nInit == x = 0\nNext == N(x)!Wait(FALSE)';
+  const Idle =
+    'VARIABLE c\nRECURSIVE Wait(_)  Wait(now) == IF now THEN UNCHANGED c ELSE Wait(TRUE)';
+  expect(run(module, 'INIT Init NEXT Next', { Idle }).report).toContain('a RECURSIVE action');
+});

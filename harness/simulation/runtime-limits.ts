@@ -8,25 +8,33 @@ import { encodedBytesMax, fromBytes, toBytes } from '../../impl/runtime/cbor.ts'
 import type { Event } from './event.ts';
 import { ProgramError } from './program-error.ts';
 import { sameData } from './same.ts';
-import type { World } from './world.ts';
+import type { World, WorldOptions } from './world.ts';
 
 /** A record shares its frame with its number (impl/runtime/record-file.ts). */
 const recordBytesMax = encodedBytesMax - 4;
+
+const encodesAll = Symbol('encodes all');
+
+/** The options of a world that also encodes ordinary data, whose size is otherwise only estimated. */
+export function alwaysEncoding(options: WorldOptions = {}): WorldOptions {
+  return { ...options, ...{ [encodesAll]: true } };
+}
 
 /** Messages and records must survive the runtime's encoding, and fit into one frame. */
 export function checkEffects(world: World, node: NodeId, effects: readonly Effect[]): void {
   if (world.options.runtimeLimits !== true) return;
   for (const effect of effects) {
     if (effect.kind === 'send')
-      check(node, `the message ${effect.message.type}`, effect.message, encodedBytesMax);
-    if (effect.kind === 'persist') check(node, 'a record', effect.record, recordBytesMax);
+      check(world, node, `the message ${effect.message.type}`, effect.message, encodedBytesMax);
+    if (effect.kind === 'persist') check(world, node, 'a record', effect.record, recordBytesMax);
   }
 }
 
 /** The same for the records that `compacted` has returned. */
 export function checkCompacted(world: World, node: NodeId, records: readonly unknown[]): void {
   if (world.options.runtimeLimits !== true) return;
-  for (const record of records) check(node, 'a record from `compacted`', record, recordBytesMax);
+  for (const record of records)
+    check(world, node, 'a record from `compacted`', record, recordBytesMax);
 }
 
 /** The runtime passes on no operation or input that the protocol calls invalid. */
@@ -40,8 +48,8 @@ export function checkValid({ options, protocol }: World, event: Event): void {
     throw new ProgramError(event.node, `${validator} refuses what the model generates: ${problem}`);
 }
 
-function check(node: NodeId, what: string, value: unknown, bytesMax: number): void {
-  if (encodedBytesAtMost(value) <= bytesMax) return;
+function check(world: World, node: NodeId, what: string, value: unknown, bytesMax: number): void {
+  if (encodedBytesAtMost(value) <= bytesMax && !(encodesAll in world.options)) return;
   const problem = problemOf(value, bytesMax);
   if (problem !== undefined)
     throw new ProgramError(node, `the runtime cannot carry ${what}: ${problem}`);

@@ -3,12 +3,14 @@
  * constants. Modules are parsed once (semantics/load.ts); resolving and compiling are repeated for each variant.
  */
 
-import { shareCodeIn } from './compile/shared-code.ts';
+import { shareCodeIn, withOwnCode } from './compile/shared-code.ts';
 import type { GivenConstants } from './config/given-constants.ts';
-import { type LoadedSpec, loadSpec } from './engine.ts';
+import { compileSpec, type LoadedSpec, loadSpec } from './engine.ts';
 import type { Spec } from './spec.ts';
 import { brokenAssumption } from './stateless-formulas.ts';
+import { fromPlainUncached } from './values/convert.ts';
 import { useVocabulary } from './values/intern.ts';
+import type { Value } from './values/value.ts';
 
 /** The specification that a variant was derived from, and the variants of each such specification. */
 const roots = new WeakMap<Spec, LoadedSpec>();
@@ -48,6 +50,23 @@ export function withGivenConstants(spec: Spec, constants: GivenConstants, key: s
     roots.set(variant, root);
     return variant;
   });
+}
+
+const copies = new WeakMap<Spec, Spec>();
+
+/**
+ * Gives `use` a copy that shares no generated code, and whose `toValue` has no cache. It has the same vocabulary, so
+ * states of the two can be compared, and CHOOSE picks the same strings.
+ */
+export function withUncachedCopy<T>(spec: Spec, use: (copy: Spec) => T): T {
+  const loaded = spec as LoadedSpec;
+  const toValue = (plain: unknown): Value => {
+    activate(spec);
+    return fromPlainUncached(plain);
+  };
+  const copy = copies.get(spec) ?? Object.assign(compileSpec(loaded), { toValue });
+  copies.set(spec, copy);
+  return withOwnCode(loaded.specification.vocabulary, () => use(copy));
 }
 
 const assumed = new WeakSet<Spec>();

@@ -68,7 +68,7 @@ export function searchFailure(
       covered = coverage;
       return true;
     }
-    const run = play(session, checks, { plan, coverage }, true);
+    const run = play(session, checks, { plan, coverage, twice: options.twice }, true);
     onRun(stage, run);
     if (done % 64 === 0) options.onProgress?.({ done, total, unit: 'histories' });
     if (run.unjudged !== undefined) unjudged += 1;

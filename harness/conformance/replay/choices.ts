@@ -55,8 +55,9 @@ export function* chosenEvents(
   plan: Plan,
   run: { readonly world: World; readonly found?: unknown },
   coverage: Coverage = new Coverage(),
+  lookahead: Lookahead = new Lookahead(),
 ): Generator<Event> {
-  const chooser = new Chooser(scope, plan, coverage);
+  const chooser = new Chooser(scope, plan, coverage, lookahead);
   for (const event of chooser.opening(run.world)) if (run.found === undefined) yield event;
   for (let index = 0; index < plan.choices.length && run.found === undefined; index++) {
     if (run.world.clock !== undefined) yield* chooser.waits(run, index);
@@ -108,13 +109,13 @@ class Chooser {
   readonly #coverage: Coverage;
   readonly #delays: MessageDelays;
   readonly #schedule: ClockSchedule;
-  readonly #lookahead = new Lookahead();
+  readonly #lookahead: Lookahead;
   /** How often each feature has occurred in this history, and the number of events since the last new one. */
   readonly #featureCounts = new Map<Feature, number>();
   #repeats = 0;
   #standstills = 0;
 
-  constructor(scope: Scope, plan: Plan, coverage: Coverage) {
+  constructor(scope: Scope, plan: Plan, coverage: Coverage, lookahead: Lookahead) {
     this.#scope = { ...scope, faults: plan.faults };
     const faults = plan.faults.filter((fault) => fault !== 'crash in the middle of a step');
     this.#wholeSteps = { ...scope, faults };
@@ -123,6 +124,7 @@ class Chooser {
     const early = { crash: crash * earlyCrashWeight, cut: cut * earlyCrashWeight };
     this.#weights = { early: { ...plan.weights, ...early }, due: { ...plan.weights } };
     this.#coverage = coverage;
+    this.#lookahead = lookahead;
     this.#delays = new MessageDelays(plan.late);
     this.#schedule = new ClockSchedule(this.#scope, plan);
   }

@@ -7,7 +7,6 @@ import { trial } from '../../simulation/apply.ts';
 import { nodeOfStep } from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
-import { sameData } from '../../simulation/same.ts';
 import type { Answer } from '../../simulation/step.ts';
 import type { NodeWorld, World, WorldOptions } from '../../simulation/world.ts';
 import {
@@ -78,10 +77,29 @@ function previewOffer(world: World, event: Event, known: Known): Preview {
   const content = contentOf(event);
   const hash = hashOf(content, 0);
   const found = known.offers.get(hash);
-  if (found?.[0].type === event.type && sameData(contentOf(found[0]), content)) return found[1];
+  if (found?.[0].type === event.type && sameInOrder(contentOf(found[0]), content)) return found[1];
   const preview = previewStep(world, event, known);
   known.offers.set(hash, [event, preview]);
   return preview;
+}
+
+/** Unlike `sameData`, this tells `{a, b}` from `{b, a}`, because a handler may send its messages in that order. */
+function sameInOrder(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false;
+  if (a instanceof Map || a instanceof Set) return sameInOrder([...a], [...(b as typeof a)]);
+  if (Array.isArray(a))
+    return (
+      a.length === (b as typeof a).length &&
+      a.every((item, at) => sameInOrder(item, b[at as never]))
+    );
+  if (Object.getPrototypeOf(a) !== Object.prototype) return false;
+  const names = Object.keys(b);
+  let at = 0;
+  for (const name in a)
+    if (name !== names[at++] || !sameInOrder(a[name as never], b[name as never])) return false;
+  return at === names.length;
 }
 
 /** A hash reads this many levels, and characters of a string. A collision only repeats a preview. */

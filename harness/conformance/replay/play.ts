@@ -3,6 +3,8 @@
 import type { Event } from '../../simulation/event.ts';
 import type { Session } from '../mapping/session.ts';
 import { type Checks, type Run, startRun } from '../run/run.ts';
+import type { Unstable } from '../run/run-twice.ts';
+import { CheckedLookahead } from './checked-lookahead.ts';
 import { chosenEvents } from './choices.ts';
 import type { Coverage } from './coverage.ts';
 import type { Plan } from './plan.ts';
@@ -10,12 +12,20 @@ import type { Plan } from './plan.ts';
 /** `refused` has the workload events that the program refused. */
 export interface Played extends Run {
   readonly refused: readonly Event[];
+  readonly unstable?: Unstable | undefined;
+}
+
+interface Choosing {
+  readonly plan: Plan;
+  readonly coverage: Coverage;
+  /** Compute again what is cached for the choice of events. */
+  readonly twice?: boolean | undefined;
 }
 
 export function play(
   session: Session,
   checks: Checks,
-  { plan, coverage }: { readonly plan: Plan; readonly coverage: Coverage },
+  { plan, coverage, twice }: Choosing,
   settles: boolean,
 ): Played {
   const run = startRun(session, checks);
@@ -25,8 +35,9 @@ export function play(
   const reserved = (restartSetting === undefined ? down : session.scope.protocol.nodes).length;
   const crashesMax = Math.max(0, session.scope.crashesMax - reserved);
   const scope = reserved === 0 ? session.scope : { ...session.scope, crashesMax };
-  for (const event of chosenEvents(scope, plan, run, coverage)) {
+  const checked = twice ? new CheckedLookahead(scope) : undefined;
+  for (const event of chosenEvents(scope, plan, run, coverage, checked)) {
     if (!run.take(event)) refused.push(event);
   }
-  return { ...run.finish(settles), refused };
+  return { ...run.finish(settles), refused, unstable: checked?.unstable };
 }

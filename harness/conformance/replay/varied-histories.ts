@@ -122,6 +122,7 @@ export interface VariedOptions {
   readonly accepts?: (variation: Variation) => boolean;
   /** Without it, the histories are only executed. */
   readonly judged: boolean;
+  readonly twice?: boolean | undefined;
   readonly cache?: SessionCache | undefined;
   readonly beforeHistory?: BeforeHistory | undefined;
 }
@@ -136,6 +137,7 @@ export function* variedHistories(
     only,
     accepts = () => true,
     judged,
+    twice,
     cache = createSessionCache(),
     beforeHistory = (own) => own,
   }: VariedOptions,
@@ -153,7 +155,7 @@ export function* variedHistories(
     const isSkipped = only !== undefined && index + 1 < only;
     const stage = judged && !isSkipped ? stageOf(varied, spec, cache) : unbound(varied, fixed);
     const plan = planOf(varied, draw.planSeed);
-    const run = play(stage.session, stage.checks, { plan, coverage }, !isSkipped);
+    const run = play(stage.session, stage.checks, { plan, coverage, twice }, !isSkipped);
     if (!isSkipped) yield { ...stage, run };
   }
 }

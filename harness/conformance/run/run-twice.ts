@@ -3,35 +3,83 @@
  * If the worlds differ, the code depends on something outside its state: a module-level variable, a clock, random
  * numbers, or the order of a Set of objects. Under `--twice`, the second run also tests the caches of the first.
  */
-import { type Applied, apply } from '../../simulation/apply.ts';
+import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import { describeEvent } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
 import { keyOf, worldKey } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
+import { alwaysEncoding } from '../../simulation/runtime-limits.ts';
+import { sameData } from '../../simulation/same.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
-import type { Session } from '../mapping/session.ts';
-import { abstractionDifference, uncachedDifference } from '../mapping/uncached.ts';
+import { withUncachedCopy } from '../../tla/variants.ts';
+import { summaryOf } from '../mapping/finding.ts';
+import { type Session, uncachedSession } from '../mapping/session.ts';
+import { abstractionDifference } from '../mapping/uncached.ts';
 import type { Scope } from '../model/model.ts';
 import type { Failure } from '../result/result.ts';
-import type { Run } from './run.ts';
+import { byFairness, type Run } from './run.ts';
 import type { Stage } from './stage.ts';
+import { StepChecker } from './step-checker.ts';
 
-/** Without the caches a step costs as much as its whole state, so only one in this many is compared. */
-const uncachedStride = 16;
+/** A function gave two results for the same world while the events were chosen, after this many steps. */
+export interface Unstable {
+  readonly steps: number;
+  /** The event whose handler it is; undefined for the workload. */
+  readonly event: Event | undefined;
+}
 
-/** Repeats a run that has passed. The last step is among those that are checked without the caches. */
-export function runAgain({ session, checks }: Stage, run: Run): Failure | undefined {
-  const { steps, further = [] } = run;
+/** Repeats a run that has passed, and checks each of its steps again without the caches. */
+export function runAgain(
+  { session, checks }: Stage,
+  run: Run & { readonly unstable?: Unstable | undefined },
+): Failure | undefined {
+  const { steps, further = [], unstable } = run;
   const sessions = checks.steps ? [session, ...further.map((each) => each.session)] : [];
-  return hiddenNondeterminism(session.scope, session.initial, steps, (index, again) => {
-    if ((steps.length - 1 - index) % uncachedStride !== 0) return undefined;
+  const scope = { ...session.scope, options: alwaysEncoding(session.scope.options) };
+  let failure = hiddenNondeterminism(scope, session.initial, steps, (index, again) => {
     for (const each of sessions) {
-      const found = uncachedDifference(each, steps[index] as Applied, again);
+      const found = abstractionDifference(each, (steps[index] as Applied).after, again);
       if (found !== undefined) return inconsistency(steps.slice(0, index + 1), found);
     }
     return undefined;
   });
+  failure ??= unstable && unstableFailure(steps.slice(0, unstable.steps), unstable.event);
+  for (const each of sessions) {
+    const rest = each === session && run.wasAtRest ? run.rest : undefined;
+    failure ??= withUncachedCopy(each.spec, (spec) =>
+      checkAgain({ session: uncachedSession(each, spec), checks }, steps, rest),
+    );
+  }
+  return failure;
+}
+
+function checkAgain(
+  { session, checks }: Stage,
+  steps: readonly Applied[],
+  rest: Run['rest'],
+): Failure | undefined {
+  const checker = new StepChecker(session, checks, []);
+  let found = checker.begin();
+  let taken = 0;
+  while (found === undefined && taken < steps.length)
+    found = checker.take(steps[taken++] as Applied);
+  found ??= rest && byFairness(session, checks.model, rest).found;
+  return (
+    found && inconsistency(steps.slice(0, taken), `only in the second check, ${summaryOf(found)}`)
+  );
+}
+
+function unstableFailure(steps: readonly Applied[], next: Event | undefined): Failure {
+  if (next === undefined)
+    return inconsistency(
+      steps,
+      'the workload gave two lists of events',
+      'a workload that keeps a counter or draws random numbers. It must depend on the world alone',
+    );
+  const events = [...steps.map(({ event }) => event), next];
+  const when = `event ${steps.length}, ${describeEvent(next)}`;
+  return failureOf(events, when, 'the same input led to two different steps');
 }
 
 /** A mapping that keeps state makes correct steps fail. It shows when the initial world is mapped again after the run. */
@@ -53,16 +101,17 @@ export function hiddenNondeterminism(
     let world = createWorld(protocol, options);
     const atStart = difference(initial, world);
     if (atStart !== undefined) return failureOf([], 'startup', atStart);
-    for (const [index, { event, after }] of steps.entries()) {
-      const again = apply(world, event);
-      const found = again === undefined ? 'the event is not enabled' : difference(after, again);
+    for (const [index, step] of steps.entries()) {
+      const { event } = step;
+      const again = applyDetailed(world, event);
+      const found = again === undefined ? 'the event is not enabled' : stepDifference(step, again);
       if (again === undefined || found !== undefined) {
         const events = steps.slice(0, index + 1).map((step) => step.event);
         return failureOf(events, `event ${index}, ${describeEvent(event)}`, found ?? '');
       }
-      const failure = afterStep?.(index, again);
+      const failure = afterStep?.(index, again.after);
       if (failure !== undefined) return failure;
-      world = again;
+      world = again.after;
     }
     return undefined;
   } catch (error) {
@@ -70,6 +119,13 @@ export function hiddenNondeterminism(
     const events = steps.map(({ event }) => event);
     return failureOf(events, 'some step', `the program throws: ${error.message}`);
   }
+}
+
+/** The worlds before the steps are equal. If so are the node and its effects, the whole worlds need no comparison. */
+function stepDifference(first: Applied, second: Applied): string | undefined {
+  const nodeKey = ({ after, node }: Applied): string => keyOf(after.nodes.get(node));
+  const isSame = nodeKey(first) === nodeKey(second) && sameData(first.effects, second.effects);
+  return isSame ? undefined : difference(first.after, second.after);
 }
 
 function difference(first: World, second: World): string | undefined {
@@ -101,12 +157,18 @@ function failureOf(events: readonly Event[], when: string, what: string): Failur
   };
 }
 
-function inconsistency(steps: readonly Applied[], what: string): Failure {
+const mappingMistakes =
+  'a mapping that keeps state, modifies data that it has returned or compares messages by identity, and for random values in the specification';
+
+function inconsistency(
+  steps: readonly Applied[],
+  what: string,
+  suspects: string = mappingMistakes,
+): Failure {
   const events = steps.map(({ event }) => event);
   const when = events.length === 0 ? 'startup' : `event ${events.length - 1}`;
   const summary = `a check of the model gave different results for the same events: at ${when}, ${what}`;
-  const reason =
-    'the code was in the same state both times. Look for a mapping that keeps state, modifies data that it has returned or compares messages by identity, and for random values in the specification';
+  const reason = `the code was in the same state both times. Look for ${suspects}`;
   return {
     kind: 'inconsistent check',
     summary,

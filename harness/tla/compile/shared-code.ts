@@ -12,6 +12,16 @@ export function shareCodeIn(vocabulary: Vocabulary): void {
   sharing.add(vocabulary);
 }
 
+/** The programs that `use` compiles in this vocabulary get code of their own. */
+export function withOwnCode<T>(vocabulary: Vocabulary, use: () => T): T {
+  const wasSharing = sharing.delete(vocabulary);
+  try {
+    return use();
+  } finally {
+    if (wasSharing) sharing.add(vocabulary);
+  }
+}
+
 export function sharesCode(): boolean {
   return sharing.has(vocabularyInUse());
 }

@@ -1,7 +1,11 @@
 /** Every way of running twice detects an implementation that keeps state outside its nodes. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { refine } from '../../../../harness/conformance/checks/refine.ts';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
+import { createSessionCache } from '../../../../harness/conformance/mapping/session.ts';
+import type { Model } from '../../../../harness/conformance/model/model.ts';
+import { Lookahead } from '../../../../harness/conformance/replay/lookahead.ts';
+import { sharesCode } from '../../../../harness/tla/compile/shared-code.ts';
 import { tally } from '../tally.ts';
 import { clients, tallyMapping, tallyModel } from '../tally-model.ts';
 import { tallySpec } from '../tally-spec.ts';
@@ -9,23 +13,25 @@ import { tallySpec } from '../tally-spec.ts';
 /** A module-level counter makes the server ignore messages after a while. */
 function deafAfter(messages: number) {
   let count = 0;
+  let last: unknown;
   return tally(clients, {
     server: (honest) => ({
       receive(state, message) {
-        count += 1;
+        if (message !== last) count += 1;
+        last = message;
         return count > messages ? undefined : honest.receive(state, message);
       },
     }),
   });
 }
 
-/** Replies carry an extra number, from a counter that never repeats. */
-function numbering() {
-  let count = 0;
+/** Replies carry an extra number, from a counter outside the state. */
+function numbering(increment = 1) {
+  let count = 0.1;
   return tally(clients, {
     server: (honest) => ({
       receive(state, message) {
-        count += 1;
+        count += increment;
         const step = honest.receive(state, message);
         const effects = step?.effects.map((effect) =>
           effect.kind === 'send' ? { ...effect, message: { ...effect.message, count } } : effect,
@@ -58,7 +64,7 @@ describe('hidden nondeterminism', () => {
 
   it('is detected by a second run even if each handler call repeats its result', () => {
     const honest = tallyModel();
-    // With an even number, both calls of a handler agree, and only the second run differs from the first.
+    // Both calls of a handler agree, and only the second run differs from the first.
     const model = tallyModel({
       protocol: deafAfter(200),
       model: { replay: { ...honest.replay, protocol: deafAfter(200), settled: () => undefined } },
@@ -112,4 +118,102 @@ describe('a mapping whose cached values are wrong', () => {
     });
     expect(failure).toBeUndefined();
   });
+});
+
+describe('a wrong shortcut, which a single run accepts', () => {
+  const inScope = (scope: Partial<Model['replay']>) =>
+    tallyModel({ model: { replay: { ...tallyModel().replay, ...scope } } });
+  const onlyTwice = (model: Model, spec = tallySpec('replay'), cache = createSessionCache()) => {
+    onTestFinished(() => void vi.restoreAllMocks().unstubAllGlobals());
+    expect(replay(model, spec, { histories: 20, cache }).failure).toBeUndefined();
+    return replay(model, spec, { histories: 20, cache, twice: true }).failure?.summary;
+  };
+
+  it('a cached workload', () => {
+    let count = 0;
+    const { workload } = tallyModel().replay;
+    const model = inScope({
+      workload: (world) => workload(world).map((event) => ({ ...event, operation: count++ })),
+    });
+    expect(onlyTwice(model)).toContain('the workload gave two lists');
+  });
+
+  it('a cached preview', () => {
+    const { previewOf } = Lookahead.prototype;
+    const first = new Map();
+    vi.spyOn(Lookahead.prototype, 'previewOf').mockImplementation(function (
+      this: Lookahead,
+      world,
+      event,
+    ) {
+      if (event.type !== 'deliver') return previewOf.call(this, world, event);
+      if (!first.has(this)) first.set(this, previewOf.call(this, world, event));
+      return first.get(this);
+    });
+    expect(onlyTwice(tallyModel())).toContain('two different steps');
+  });
+
+  it.each([[[]], [['crashes']]])('a cached verdict, with %j hidden', (hidden: string[]) => {
+    const cache = createSessionCache();
+    cache.invariants.get = () => undefined;
+    const abstraction: typeof tallyMapping.abstraction = (world) =>
+      Object.fromEntries(
+        Object.entries(tallyMapping.abstraction(world)).filter(([name]) => !hidden.includes(name)),
+      );
+    const model = tallyModel({ mapping: { ...tallyMapping, abstraction, hidden } });
+    const spec = tallySpec('replay', {
+      find: 'total < 2',
+      replace: 'total # 1',
+      invariant: 'SmallInv',
+    });
+    expect(onlyTwice(model, spec, cache)).toMatch(/only in the second check.*SmallInv/);
+  });
+
+  it('shared code', () => {
+    const construct = (Real: FunctionConstructor, texts: string[]) =>
+      new Real(
+        ...texts.map((text) =>
+          sharesCode() ? text.replace('return greaterEqual(k2,', 'return greaterEqual(99,') : text,
+        ),
+      );
+    vi.stubGlobal('Function', new Proxy(Function, { construct }));
+    const spec = tallySpec('replay', {
+      find: 'total < 2',
+      replace: '1 >= total',
+      invariant: 'SmallInv',
+    });
+    expect(onlyTwice(inScope({ constants: { CallsMax: 4 } }), spec)).toContain('SmallInv');
+  });
+
+  it('an encoding that is skipped', () => {
+    vi.spyOn(DataView.prototype, 'getFloat64').mockReturnValue(0.2);
+    expect(onlyTwice(tallyModel({ protocol: numbering(0) }))).toContain(
+      'decoding gives another value',
+    );
+  });
+});
+
+it.each([
+  [
+    { a: 1, b: 1 },
+    { b: 1, a: 1 },
+  ],
+  [new Set('ab'), new Set('ba')],
+])('operations that differ only in their order have previews of their own: %o', (...operations) => {
+  const honest = tally(clients);
+  const program: typeof honest.program = (node) => ({
+    ...honest.program(node),
+    call: (state, operation) => {
+      const [value] = operation instanceof Set ? operation : Object.keys(operation as object);
+      return { state, effects: [{ kind: 'complete', outcome: { type: 'ok', value } }] };
+    },
+  });
+  const { object: _, replay: scope, ...model } = tallyModel({ protocol: { ...honest, program } });
+  const workload = () =>
+    operations.map((operation) => ({ type: 'call', node: 'c1', operation }) as const);
+  const result = replay({ ...model, replay: { ...scope, workload } }, tallySpec('replay'), {
+    histories: 5,
+    twice: true,
+  });
+  expect([result.failure?.summary, result.events > 0]).toEqual([undefined, true]);
 });

@@ -6,17 +6,18 @@ import { type Expr, type Local, makeLocal } from '../semantics/ir.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import { test } from './assignment.ts';
 import {
-  bind,
   bindJs,
   type Context,
   type Continuation,
   deferred,
   fail,
+  forget,
   meaningOf,
   type OwnRule,
   type Path,
 } from './context.ts';
-import { bindArguments, isUnsettled, thunk } from './parameters.ts';
+import { readMeaning } from './names.ts';
+import { bindArguments, thunk } from './parameters.ts';
 import { callRecursive, isTest } from './recursion.ts';
 import { type FunctionRule, ruleOf, splits } from './splits.ts';
 
@@ -52,16 +53,23 @@ export function applyRule(
   }
   if (isTest({ args: [expr.argument], body, defining: inside }))
     return test(expr, context, path, then);
-  // Where the function is not applied, it is an ordinary value.
-  const value = deferred(inside);
-  const name = context.builder.fresh('v');
-  const js = context.builder.expr(rule, value);
-  context.out.push(`let ${name} = ${thunk(js, value.out)};`);
-  // In Init it reads the registers that an ENABLED in its body reuses, so it is created before that.
-  if (context.initial && !isUnsettled(rule, inside)) context.out.push(`${name} = ${name}();`);
-  const withSelf = bind(inside, rule.self, { kind: 'lazy', js: name });
+  const withSelf = bindJs(inside, rule.self, asValue(rule, domain, inside, path));
   const own: OwnRule = { self: rule.self, parameter, body, domain, defining: withSelf };
   callRule(own, expr, { ...context, ownRule: own }, path, then);
+}
+
+/** The function where its body uses it as a value. As in TLC, it sees only the variables that are assigned by now. */
+function asValue(rule: FunctionRule, domain: string, context: Context, path: Path): string {
+  const { builder, out } = context;
+  const [lazy, name] = [builder.fresh('v'), builder.fresh('v')];
+  const inner = deferred(context);
+  out.push(`let ${lazy} = ${thunk(builder.expr(rule, inner), inner.out)};`);
+  forget(context, path.assigned);
+  const apply = `(x) => applyFunction(${readMeaning({ kind: 'lazy', js: lazy }, context)}, x)`;
+  out.push(
+    `const ${name} = new Rule(asDomain(${domain}), pinned(${apply}, allRegisters, setRegisters));`,
+  );
+  return name;
 }
 
 /** The bindings in scope at the function, including the parameters of the operator that returns it. */

@@ -197,3 +197,24 @@ test("UNCHANGED of an instance's parameter in a recursive action is refused by n
     'VARIABLE c\nRECURSIVE Wait(_)  Wait(now) == IF now THEN UNCHANGED c ELSE Wait(TRUE)';
   expect(run(module, 'INIT Init NEXT Next', { Idle }).report).toContain('a RECURSIVE action');
 });
+
+// The answers are those of TLC.
+test.each([
+  [String.raw`x > 0 ELSE y = x /\ ENABLED (x' = 0 /\ f[0] = TRUE)`, 'Init', { distinct: 3 }],
+  [String.raw`x > 0 ELSE y = x /\ ENABLED (x' = 0 /\ f[0]' = TRUE)`, 'Init', { distinct: 3 }],
+  [String.raw`x' # 1 ELSE y' = 0 /\ ENABLED (x' = 1 /\ f[0] = TRUE)`, 'Next', { distinct: 3 }],
+  [String.raw`y > 0 ELSE y \in 0..3 /\ f[0] = TRUE`, 'Init', { exitCode: 75 }],
+  [String.raw`y' # 1 ELSE y' \in 0..3 /\ f[0] = TRUE`, 'Next', { exitCode: 75 }],
+])(
+  'a recursive function that assigns is a value of the states before it: %s',
+  (body, where, outcome) => {
+    const applied = String.raw`LET f[n \in 0..1] == IF n = 0 THEN ${body} IN f[1]`;
+    const formulas =
+      where === 'Init'
+        ? String.raw`Init == x \in 0..3 /\ ${applied}  Next == UNCHANGED <<x, y>>`
+        : String.raw`Init == x = 0 /\ y = 0  Next == x' \in 0..3 /\ ${applied}`;
+    expect(
+      run(`EXTENDS Naturals\nVARIABLES x, y\n${formulas}`, 'INIT Init NEXT Next'),
+    ).toMatchObject(outcome);
+  },
+);

@@ -218,3 +218,12 @@ test.each([
     ).toMatchObject(outcome);
   },
 );
+
+test('a disjunct that becomes a function of its own reads a value in other states', () => {
+  const module = String.raw`EXTENDS Naturals
+VARIABLE x
+Either(Other(_)) == LET v == x + 1 IN (x' \in 0..2 /\ (ENABLED (x' = v /\ v > 2))') \/ Other(0)
+Init == x = 0
+Next == Either(LAMBDA n : x' = n)`;
+  expect(run(module, 'INIT Init NEXT Next')).toMatchObject({ exitCode: 0, distinct: 2 });
+});

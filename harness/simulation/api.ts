@@ -10,3 +10,4 @@ export { indexOfMessage } from './network.ts';
 export { ProgramError } from './program-error.ts';
 export { createWorld } from './start.ts';
 export type { RecordedOperation, World } from './world.ts';
+export { deepFreeze } from './strict.ts';

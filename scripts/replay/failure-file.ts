@@ -13,7 +13,7 @@ import {
   variationOf,
 } from '../../harness/conformance/api.ts';
 import { JsonError, parseJson } from '../../harness/json.ts';
-import type { Event } from '../../harness/simulation/api.ts';
+import { deepFreeze, type Event } from '../../harness/simulation/api.ts';
 import { CommandError, isRefusedBySystem } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { outFolder, readText } from '../repository.ts';
@@ -100,7 +100,8 @@ function eventsIn(data: unknown, from: string): readonly Event[] {
       throw new CommandError(exitCodes.usage, `${from}: event ${index + 1} ${problem}`);
     }
   }
-  return data;
+  // The list is tried before its checked run, and a handler must not change it then.
+  return deepFreeze(data);
 }
 
 /** Parses a JSON file. Throws CommandError if it cannot be read. */

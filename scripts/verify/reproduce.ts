@@ -43,6 +43,8 @@ export function reproducePart<P extends CheckingPart>(
 
 /** Saves the events of a failure, and returns the command that replays them. If no file can be written, they are inlined. */
 export function reproduceFailure(name: string, failure: Failure): string {
+  if (failure.unstorable)
+    return 'The events are not saved, because an operation or input is not JSON.';
   const file = saveFailure(name, failure);
   const events = file === undefined ? { token: textOfRun(failure, '') } : { file: shortPath(file) };
   return lockstep(['replay', name], events);
@@ -59,7 +61,8 @@ export function reproduceFound(
   if ('report' in failure)
     return lockstep(['soak', name], { seed, run: failure.run, scale: scale !== 1 && scale });
   if (part === 'refine') return lockstep([part, name], {});
-  if (part === 'drive' || failure.kind === 'scenario') return lockstep([part, name], { seed });
+  if (part === 'drive' || failure.kind === 'scenario' || failure.unstorable)
+    return lockstep([part, name], { seed });
   return reproduceFailure(name, failure);
 }
 

@@ -6,7 +6,7 @@ import { type Plan, plans } from '../replay/plan.ts';
 import { type Played, play } from '../replay/play.ts';
 import type { Failure, OnProgress } from '../result/result.ts';
 import { type Run, unchecked } from '../run/run.ts';
-import { runAgain } from '../run/run-twice.ts';
+import { runAgain, unstableFailure } from '../run/run-twice.ts';
 import type { Stage } from '../run/stage.ts';
 import type { IsOver } from '../shrink/investigation.ts';
 
@@ -72,14 +72,15 @@ export function searchFailure(
     onRun(stage, run);
     if (done % 64 === 0) options.onProgress?.({ done, total, unit: 'histories' });
     if (run.unjudged !== undefined) unjudged += 1;
-    if (run.found !== undefined) {
+    hidden = run.unstable && unstableFailure(run, run.unstable);
+    if (hidden === undefined && run.found !== undefined) {
       failing = run;
       isOver = begin(options, 'plan');
       offerRun({ ...stage, run }, options);
       return false;
     }
     covered = coverage;
-    if (options.twice === true) hidden = runAgain(stage, run);
+    if (options.twice === true) hidden ??= runAgain(stage, run);
     return hidden === undefined;
   };
   // Only the same failure counts. Otherwise fast-check could shrink towards a different one.

@@ -80,7 +80,8 @@ function faultIn({ file, expect }: ModelConfig, result: CheckResult): SpecProble
       reason: `the specification alone ${wrongWith(violated)} in ${file}`,
     };
   }
-  const [difference] = verdict === 'ok' ? differencesFrom(expect, result) : [];
+  const [difference] =
+    verdict === 'ok' && expect.distinct !== undefined ? differencesFrom(expect, result) : [];
   if (difference === undefined) return undefined;
   const reason = `the specification has changed since its counts were recorded (${file}: ${difference})`;
   return { broken: false, reason };

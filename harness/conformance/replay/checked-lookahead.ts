@@ -1,4 +1,7 @@
-/** Under `--twice`, compares each cached preview, and the cached workload of each world, with a new one. */
+/**
+ * Under `--twice`, compares the previews and workloads of a history with new ones. It does so when the history is over,
+ * because a module-level set or maximum gives the same result in two successive calls.
+ */
 import type { Event } from '../../simulation/event.ts';
 import { sameData } from '../../simulation/same.ts';
 import type { World } from '../../simulation/world.ts';
@@ -8,10 +11,9 @@ import type { Unstable } from '../run/run-twice.ts';
 import { Lookahead, type Preview } from './lookahead.ts';
 
 export class CheckedLookahead extends Lookahead {
-  /** The first difference. */
-  unstable: Unstable | undefined;
   readonly #scope: Scope;
-  #world: World | undefined;
+  readonly #offered = new Map<World, readonly Event[]>();
+  readonly #previews: (readonly [World, Event, Preview])[] = [];
 
   constructor(scope: Scope) {
     super();
@@ -19,15 +21,20 @@ export class CheckedLookahead extends Lookahead {
   }
 
   override previewOf(world: World, event: Event): Preview {
-    if (world !== this.#world) {
-      this.#world = world;
-      if (differ(offeredIn(this.#scope, world), this.#scope.workload(world)))
-        this.unstable ??= { steps: world.time, event: undefined };
-    }
+    if (!this.#offered.has(world)) this.#offered.set(world, offeredIn(this.#scope, world));
     const preview = super.previewOf(world, event);
-    if (preview.outcome !== 'fault' && differ(preview, new Lookahead().previewOf(world, event)))
-      this.unstable ??= { steps: world.time, event };
+    if (preview.outcome !== 'fault') this.#previews.push([world, event, preview]);
     return preview;
+  }
+
+  firstDifference(): Unstable | undefined {
+    for (const [world, event, preview] of this.#previews)
+      if (differ(preview, new Lookahead().previewOf(world, event)))
+        return { steps: world.time, event };
+    for (const [world, events] of this.#offered)
+      if (differ(events, this.#scope.workload(world)))
+        return { steps: world.time, event: undefined };
+    return undefined;
   }
 }
 

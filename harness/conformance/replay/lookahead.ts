@@ -8,6 +8,7 @@ import { nodeOfStep } from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Answer } from '../../simulation/step.ts';
+import { deepFreeze } from '../../simulation/strict.ts';
 import type { NodeWorld, World, WorldOptions } from '../../simulation/world.ts';
 import {
   changesOf,
@@ -25,6 +26,7 @@ export interface Preview {
   readonly shape: Feature;
   /** The shape, and the features that distinguish this step from others of that shape. */
   readonly features: readonly Feature[];
+  readonly state: unknown;
   readonly effects: readonly Effect[];
   /** `idle`: the handler does nothing. `fault`: no handler runs. */
   readonly outcome: 'acts' | 'idle' | 'fault';
@@ -78,6 +80,8 @@ function previewOffer(world: World, event: Event, known: Known): Preview {
   const hash = hashOf(content, 0);
   const found = known.offers.get(hash);
   if (found?.[0].type === event.type && sameInOrder(contentOf(found[0]), content)) return found[1];
+  // Otherwise a handler that modifies its operation would change the event before it is taken.
+  if (world.options.strict === true) deepFreeze(content);
   const preview = previewStep(world, event, known);
   known.offers.set(hash, [event, preview]);
   return preview;
@@ -117,7 +121,7 @@ function hashOf(value: unknown, depth: number): number {
 
 function bare(event: Event, outcome: Preview['outcome']): Preview {
   const shape = kindOf(event);
-  return { shape, features: [shape], effects: [], outcome };
+  return { shape, features: [shape], state: undefined, effects: [], outcome };
 }
 
 function previewStep(world: World, event: Event, known: Known): Preview {
@@ -142,7 +146,7 @@ function previewStep(world: World, event: Event, known: Known): Preview {
   const features = [shape];
   for (const detail of details) features.push(mix(shape, detail));
   const isIdle = state === before && effects.length === 0;
-  return { shape, features, effects, outcome: isIdle ? 'idle' : 'acts' };
+  return { shape, features, state, effects, outcome: isIdle ? 'idle' : 'acts' };
 }
 
 const lenientOptions = new WeakMap<WorldOptions, WorldOptions>();

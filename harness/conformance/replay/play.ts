@@ -39,5 +39,5 @@ export function play(
   for (const event of chosenEvents(scope, plan, run, coverage, checked)) {
     if (!run.take(event)) refused.push(event);
   }
-  return { ...run.finish(settles), refused, unstable: checked?.unstable };
+  return { ...run.finish(settles), refused, unstable: checked?.firstDifference() };
 }

@@ -148,7 +148,7 @@ function ofSearch(result: Searched, at: string, reasons: readonly string[] = [])
 /** The events of a scenario lack its expected result, and those of the other two kinds need not fail again. */
 function repeatable({ failure }: Searched): Failure | undefined {
   const kinds = ['scenario', 'nondeterminism', 'inconsistent check'];
-  return kinds.includes(failure?.kind ?? '') ? undefined : failure;
+  return kinds.includes(failure?.kind ?? '') || failure?.unstorable ? undefined : failure;
 }
 
 /** A violated property comes before an exceeded bound, which is often only its symptom. */

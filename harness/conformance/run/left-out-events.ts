@@ -10,6 +10,7 @@ import { describeEvent } from '../../simulation/describe.ts';
 import { actsOn, type Event } from '../../simulation/event.ts';
 import { openOperation } from '../../simulation/history.ts';
 import { candidates, indexOfMessage } from '../../simulation/network.ts';
+import { ProgramError } from '../../simulation/program-error.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Scope } from '../model/model.ts';
@@ -35,16 +36,27 @@ export function leftOut(
   let world = createWorld(scope.protocol, scope.options);
   for (const [index, event] of events.entries()) {
     if (index - found.length >= happenedMax) break;
-    const next = apply(world, event);
-    if (next !== undefined && mayHappen(scope, world, event)) {
+    const isOffered = mayHappen(scope, world, event);
+    const next = isOffered ? apply(world, event) : undefined;
+    if (next !== undefined) {
       world = next;
       continue;
     }
-    const possible = next !== undefined;
+    const possible = !isOffered && isEnabled(world, event);
     const why = possible ? whyNotOffered(event) : whyImpossible(world, event);
     found.push({ event: index + 1, what: describeEvent(event), why, possible });
   }
   return found;
+}
+
+/** The run has skipped the event, so an exception of its handler is no finding. */
+function isEnabled(world: World, event: Event): boolean {
+  try {
+    return apply(world, event) !== undefined;
+  } catch (error) {
+    if (error instanceof ProgramError) return true;
+    throw error;
+  }
 }
 
 function whyNotOffered({ type }: Event): string {

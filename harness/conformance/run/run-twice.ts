@@ -30,11 +30,8 @@ export interface Unstable {
 }
 
 /** Repeats a run that has passed, and checks each of its steps again without the caches. */
-export function runAgain(
-  { session, checks }: Stage,
-  run: Run & { readonly unstable?: Unstable | undefined },
-): Failure | undefined {
-  const { steps, further = [], unstable } = run;
+export function runAgain({ session, checks }: Stage, run: Run): Failure | undefined {
+  const { steps, further = [] } = run;
   const sessions = checks.steps ? [session, ...further.map((each) => each.session)] : [];
   const scope = { ...session.scope, options: alwaysEncoding(session.scope.options) };
   let failure = hiddenNondeterminism(scope, session.initial, steps, (index, again) => {
@@ -44,12 +41,13 @@ export function runAgain(
     }
     return undefined;
   });
-  failure ??= unstable && unstableFailure(steps.slice(0, unstable.steps), unstable.event);
   for (const each of sessions) {
     const rest = each === session && run.wasAtRest ? run.rest : undefined;
-    failure ??= withUncachedCopy(each.spec, (spec) =>
-      checkAgain({ session: uncachedSession(each, spec), checks }, steps, rest),
-    );
+    failure ??=
+      changedAtStart(each) ??
+      withUncachedCopy(each.spec, (spec) =>
+        checkAgain({ session: uncachedSession(each, spec), checks }, steps, rest),
+      );
   }
   return failure;
 }
@@ -70,7 +68,9 @@ function checkAgain(
   );
 }
 
-function unstableFailure(steps: readonly Applied[], next: Event | undefined): Failure {
+/** This takes precedence over a finding of the run, which previews may have caused through the hidden state. */
+export function unstableFailure(run: Run, { steps: count, event: next }: Unstable): Failure {
+  const steps = run.steps.slice(0, count);
   if (next === undefined)
     return inconsistency(
       steps,
@@ -85,7 +85,10 @@ function unstableFailure(steps: readonly Applied[], next: Event | undefined): Fa
 /** A mapping that keeps state makes correct steps fail. It shows when the initial world is mapped again after the run. */
 export function statefulMapping(main: Session, { found, further = [] }: Run): Failure | undefined {
   if (found?.kind !== 'step' && found?.kind !== 'invariant') return undefined;
-  const session = further[found.further?.index ?? -1]?.session ?? main;
+  return changedAtStart(further[found.further?.index ?? -1]?.session ?? main);
+}
+
+function changedAtStart(session: Session): Failure | undefined {
   const what = abstractionDifference(session, session.initial, session.initial);
   return what === undefined ? undefined : inconsistency([], what);
 }

@@ -10,8 +10,13 @@ import { type SpecOptions, tallySpec } from '../tally-spec.ts';
 const counts = { distinct: 32, generated: 65, depth: 7 };
 
 /** The blame, given this result for the check of `MCTally.cfg`. */
-function guiltyWith(parts: Parts, planted: SpecOptions, checked: Partial<CheckResult>) {
-  const configs = [{ file: 'MCTally.cfg', expect: { verdict: 'ok' as const, ...counts } }];
+function guiltyWith(
+  parts: Parts,
+  planted: SpecOptions,
+  checked: Partial<CheckResult>,
+  recorded = counts,
+) {
+  const configs = [{ file: 'MCTally.cfg', expect: { verdict: 'ok' as const, ...recorded } }];
   const rest = { module: 'Tally', exitCode: 0, seconds: 0, properties: [] };
   const check = (config: string) => ({
     config,
@@ -43,6 +48,7 @@ it.each(harmless.slice(0, cases(2, 1)))(
     const changed = guiltyWith({}, planted, { distinct: 31 });
     expect(changed?.party).toBe('undecided');
     expect(changed?.reason).toContain('has changed since its counts were recorded (MCTally.cfg');
+    expect(guiltyWith({}, planted, {}, {} as never)?.reason).not.toContain('has changed');
   },
 );
 

@@ -110,6 +110,18 @@ describe('a mapping whose cached values are wrong', () => {
     expect(failure?.summary).toContain('gave two values of total');
   });
 
+  it('is reported if only its initial state has changed', () => {
+    let hasRun = false;
+    const failure = twice((world) => {
+      hasRun ||= world.time > 0;
+      return {
+        ...tallyMapping.abstraction(world),
+        ...(hasRun && world.time === 0 && { total: 1 }),
+      };
+    });
+    expect(failure?.summary).toContain('at startup');
+  });
+
   it('is not confused with one that remembers its results', () => {
     const known = new WeakMap();
     const failure = twice((world) => {

@@ -55,14 +55,17 @@ export function reproduceFound(
   part: string,
   name: string,
   failure: Failure | SoakFailure,
-  asked: Pick<SoakOptions, 'seed' | 'scale' | 'thorough'>,
+  asked: Pick<SoakOptions, 'seed' | 'scale' | 'thorough'> & {
+    readonly histories?: number | undefined;
+  },
 ): string {
   const [seed, scale] = [asked.seed ?? defaultSeed, scaleOf(asked)];
   if ('report' in failure)
     return lockstep(['soak', name], { seed, run: failure.run, scale: scale !== 1 && scale });
   if (part === 'refine') return lockstep([part, name], {});
-  if (part === 'drive' || failure.kind === 'scenario' || failure.unstorable)
-    return lockstep([part, name], { seed });
+  if (part === 'drive' || failure.kind === 'scenario') return lockstep([part, name], { seed });
+  if (failure.unstorable && part === 'replay')
+    return lockstep([part, name], { seed, histories: asked.histories });
   return reproduceFailure(name, failure);
 }
 

@@ -40,6 +40,8 @@ test.each([
   [{ stored: maximum, bad: '3' }, 'not deterministic'],
   [{ offered: "((outside ||= callsOf(world, 'c')) ? [] : [1])" }, 'the workload gave two lists'],
   [{ stored: 'value.sort()', offered: '[[2, 1]]' }, '{value: [2, 1]}'],
+  [{ stored: '((node) => (node.parent = node))({})' }, 'not plain data'],
+  [{ stored: 'value.size', offered: '[Object.freeze(new Set([1]))]', bad: '1' }, '[violation]'],
   [{ offered: '[5n]', bad: '5n' }, '[violation]'],
   [{ offered: '[Infinity]', bad: 'Infinity' }, '[violation]'],
   [{ stored: 'value.size', offered: '[new Set([1])]', bad: '1' }, '[violation]'],
@@ -56,4 +58,12 @@ test('a stored call that is not offered, and would throw, is left out', async ()
   await create({ stored: 'value.length', offered: '[[]]' });
   const token = JSON.stringify([{ type: 'call', node: 'c', operation: { value: null } }]);
   expect((await own.run('replay', 'cell', '--token', token)).stdout).toContain('does not offer it');
+});
+
+test('an operation with a class instance is refused by name', async () => {
+  await create({ offered: '[new Uint8Array(1)]' });
+  expect(await own.run('replay', 'cell')).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining('Uint8Array is not plain data'),
+  });
 });

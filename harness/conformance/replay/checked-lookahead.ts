@@ -1,5 +1,5 @@
 /**
- * Under `--twice`, compares the previews and workloads of a history with new ones. It does so when the history is over,
+ * Under `--twice`, compares the previews and workloads of a history with new ones. It does so some steps later,
  * because a module-level set or maximum gives the same result in two successive calls.
  */
 import type { Event } from '../../simulation/event.ts';
@@ -10,10 +10,14 @@ import { offeredIn } from '../run/offered.ts';
 import type { Unstable } from '../run/run-twice.ts';
 import { Lookahead, type Preview } from './lookahead.ts';
 
+/** Each preview holds a state, so they are compared and dropped in batches of this size. */
+const batchSize = 256;
+
 export class CheckedLookahead extends Lookahead {
   readonly #scope: Scope;
   readonly #offered = new Map<World, readonly Event[]>();
   readonly #previews: (readonly [World, Event, Preview])[] = [];
+  #unstable: Unstable | undefined;
 
   constructor(scope: Scope) {
     super();
@@ -21,29 +25,34 @@ export class CheckedLookahead extends Lookahead {
   }
 
   override previewOf(world: World, event: Event): Preview {
-    if (!this.#offered.has(world)) this.#offered.set(world, offeredIn(this.#scope, world));
+    if (!this.#offered.has(world)) this.#offered.set(world, [...offeredIn(this.#scope, world)]);
     const preview = super.previewOf(world, event);
     if (preview.outcome !== 'fault') this.#previews.push([world, event, preview]);
+    if (this.#previews.length === batchSize) this.#comparePreviews();
     return preview;
   }
 
+  /** Call this when the history is over. */
   firstDifference(): Unstable | undefined {
-    for (const [world, event, preview] of this.#previews)
-      if (differ(preview, new Lookahead().previewOf(world, event)))
-        return { steps: world.time, event };
+    this.#comparePreviews();
     for (const [world, events] of this.#offered)
       if (differ(events, this.#scope.workload(world)))
-        return { steps: world.time, event: undefined };
-    return undefined;
+        this.#unstable ??= { steps: world.time, event: undefined };
+    return this.#unstable;
+  }
+
+  #comparePreviews(): void {
+    for (const [world, event, preview] of this.#previews.splice(0))
+      if (differ(preview, new Lookahead().previewOf(world, event)))
+        this.#unstable ??= { steps: world.time, event };
   }
 }
 
 function differ(cached: unknown, computed: unknown): boolean {
   try {
     return !sameData(cached, computed);
-  } catch (error) {
-    // What is not plain data is reported when its step is taken.
-    if (error instanceof TypeError) return false;
-    throw error;
+  } catch {
+    // What is cyclic or not plain data is reported when its step is taken.
+    return false;
   }
 }

@@ -10,6 +10,7 @@ import { ProgramError } from '../../simulation/program-error.ts';
 import type { Answer } from '../../simulation/step.ts';
 import { deepFreeze } from '../../simulation/strict.ts';
 import type { NodeWorld, World, WorldOptions } from '../../simulation/world.ts';
+import { ModelError } from '../mapping/dictionary.ts';
 import {
   changesOf,
   comparisonsOf,
@@ -80,11 +81,20 @@ function previewOffer(world: World, event: Event, known: Known): Preview {
   const hash = hashOf(content, 0);
   const found = known.offers.get(hash);
   if (found?.[0].type === event.type && sameInOrder(contentOf(found[0]), content)) return found[1];
-  // Otherwise a handler that modifies its operation would change the event before it is taken.
-  if (world.options.strict === true) deepFreeze(content);
+  if (world.options.strict === true) freezeOffer(content);
   const preview = previewStep(world, event, known);
   known.offers.set(hash, [event, preview]);
   return preview;
+}
+
+/** A handler that modifies its operation would otherwise change the event before it is taken. */
+function freezeOffer(content: unknown): void {
+  try {
+    deepFreeze(content);
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error;
+    throw new ModelError(`the workload offers an invalid operation or input: ${error.message}`);
+  }
 }
 
 /** Unlike `sameData`, this tells `{a, b}` from `{b, a}`, because a handler may send its messages in that order. */

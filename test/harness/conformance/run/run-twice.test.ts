@@ -5,6 +5,7 @@ import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { createSessionCache } from '../../../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../../../harness/conformance/model/model.ts';
 import { Lookahead } from '../../../../harness/conformance/replay/lookahead.ts';
+import type { Event } from '../../../../harness/simulation/event.ts';
 import { sharesCode } from '../../../../harness/tla/compile/shared-code.ts';
 import { tally } from '../tally.ts';
 import { clients, tallyMapping, tallyModel } from '../tally-model.ts';
@@ -141,11 +142,19 @@ describe('a wrong shortcut, which a single run accepts', () => {
     return replay(model, spec, { histories: 20, cache, twice: true }).failure?.summary;
   };
 
-  it('a cached workload', () => {
+  it('a cached workload, even if it refills one list', () => {
+    const list: Event[] = [];
     let count = 0;
     const { workload } = tallyModel().replay;
     const model = inScope({
-      workload: (world) => workload(world).map((event) => ({ ...event, operation: count++ })),
+      workload: (world) => {
+        list.splice(
+          0,
+          Infinity,
+          ...workload(world).map((event) => ({ ...event, operation: count++ })),
+        );
+        return list;
+      },
     });
     expect(onlyTwice(model)).toContain('the workload gave two lists');
   });

@@ -50,7 +50,6 @@ function checked<T>(value: T): T {
 function freezeEntries(collection: object, items: readonly unknown[], frozen: Frozen): void {
   frozen.add(collection);
   for (const item of items) deepFreeze(item, frozen);
-  if (!Object.isExtensible(collection)) return;
   for (const method of ['set', 'add', 'delete', 'clear'] as const) {
     if (method in collection) Object.defineProperty(collection, method, { value: refuse });
   }

@@ -41,7 +41,6 @@ test.each([
   [{ offered: "((outside ||= callsOf(world, 'c')) ? [] : [1])" }, 'the workload gave two lists'],
   [{ stored: 'value.sort()', offered: '[[2, 1]]' }, '{value: [2, 1]}'],
   [{ stored: '((node) => (node.parent = node))({})' }, 'not plain data'],
-  [{ stored: 'value.size', offered: '[Object.freeze(new Set([1]))]', bad: '1' }, '[violation]'],
   [{ offered: '[5n]', bad: '5n' }, '[violation]'],
   [{ offered: '[Infinity]', bad: 'Infinity' }, '[violation]'],
   [{ stored: 'value.size', offered: '[new Set([1])]', bad: '1' }, '[violation]'],
@@ -66,4 +65,9 @@ test('an operation with a class instance is refused by name', async () => {
     status: 64,
     stderr: expect.stringContaining('Uint8Array is not plain data'),
   });
+});
+
+test('a Set that cannot be protected from changes is refused', async () => {
+  await create({ stored: 'value.add(2).size', offered: '[Object.freeze(new Set([1]))]' });
+  expect((await own.run('replay', 'cell')).status).toBe(64);
 });

@@ -48,6 +48,10 @@ function checked<T>(value: T): T {
 
 // Object.freeze does not stop Map.prototype.set: the content of a Map is not in its properties.
 function freezeEntries(collection: object, items: readonly unknown[], frozen: Frozen): void {
+  if (!Object.isExtensible(collection) && (collection as Set<unknown>).clear !== refuse)
+    throw new TypeError(
+      'Object.freeze does not protect a Set or Map, and keeps Lockstep from doing so: remove it',
+    );
   frozen.add(collection);
   for (const item of items) deepFreeze(item, frozen);
   for (const method of ['set', 'add', 'delete', 'clear'] as const) {

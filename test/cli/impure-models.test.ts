@@ -69,5 +69,8 @@ test('an operation with a class instance is refused by name', async () => {
 
 test('a Set that cannot be protected from changes is refused', async () => {
   await create({ stored: 'value.add(2).size', offered: '[Object.freeze(new Set([1]))]' });
-  expect((await own.run('replay', 'cell')).status).toBe(64);
+  expect(await own.run('replay', 'cell')).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining('Object.freeze does not protect a Set'),
+  });
 });

@@ -8,9 +8,10 @@ import { dueTime, exactRate, isPaused, timeLimit, trueTime } from './clock.ts';
 import { pendingSyncs } from './disk.ts';
 import { nextOnClock } from './enabled.ts';
 import type { Event } from './event.ts';
-import { keyOf, numberedWorldKeys } from './key.ts';
+import { keyOf, numberedWorldKeys, worldKey } from './key.ts';
 import { assumptionOf, isBlocked, linkOf } from './link.ts';
 import { staysDeliverable } from './network.ts';
+import { sameData } from './same.ts';
 import type { NodeWorld, World } from './world.ts';
 
 export interface Settled {
@@ -46,7 +47,7 @@ export interface SettleOptions {
 export function settle(world: World, options: SettleOptions = {}): Settled {
   const { eventsMax = 10_000, down = [], keepsFaults = false, until } = options;
   const schedule = new Schedule(world, down, keepsFaults);
-  const worldKey = numberedWorldKeys();
+  const shortKey = numberedWorldKeys();
   const unclocked = new Map<NodeWorld, NodeWorld>();
   const seen = new Map<string, number>();
   const steps: Applied[] = [];
@@ -59,7 +60,7 @@ export function settle(world: World, options: SettleOptions = {}): Settled {
     end: how,
   });
   for (;;) {
-    const key = worldKey(timeless(current, unclocked), schedule.key(current));
+    const key = shortKey(timeless(current, unclocked), schedule.key(current));
     const before = seen.get(key);
     if (before !== undefined) return { ...end('livelock'), cycle: before };
     seen.set(key, steps.length);
@@ -73,6 +74,31 @@ export function settle(world: World, options: SettleOptions = {}): Settled {
     steps.push(step);
     current = step.after;
   }
+}
+
+/**
+ * The `cycle` of a result, found again without the short keys of `settle`. Once a world repeats, so do all that follow,
+ * so it is enough to look for the last one.
+ */
+export function plainCycleOf({ world, steps }: Settled): number | undefined {
+  const schedule = new Schedule(steps[0]?.before ?? world, [], false);
+  const schedules = steps.map((step) => {
+    const key = schedule.key(step.before);
+    schedule.record(step);
+    return key;
+  });
+  const lastSchedule = schedule.key(world);
+  const last = timeless(world, new Map());
+  const index = steps.findIndex(({ before }, at) => {
+    if (schedules[at] !== lastSchedule) return false;
+    const earlier = timeless(before, new Map());
+    // Whole keys grow with the run, so they are built last.
+    const isAlike =
+      earlier.network.everSent.length === last.network.everSent.length &&
+      sameData(earlier.nodes, last.nodes);
+    return isAlike && worldKey(earlier) === worldKey(last);
+  });
+  return index < 0 ? undefined : index;
 }
 
 /** A world on a clock without its absolute times, which a protocol that does not read the clock cannot observe. */

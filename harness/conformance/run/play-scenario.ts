@@ -3,7 +3,7 @@
 import { describeEvent } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
-import { settle } from '../../simulation/settle.ts';
+import { type Settled, settle } from '../../simulation/settle.ts';
 import { callModel, ModelError } from '../mapping/dictionary.ts';
 import type { Finding } from '../mapping/finding.ts';
 import type { Session } from '../mapping/session.ts';
@@ -24,12 +24,13 @@ export function failingScenario(
   for (const scenario of scenarios) {
     const run = startRun(session, checks);
     const settles = scenario.events.at(-1) === 'settle';
+    const settlings: Settled[] = [];
     const impossible = problemIn(() =>
-      play(run, scenario.events.slice(0, settles ? -1 : undefined)),
+      play(run, scenario.events.slice(0, settles ? -1 : undefined), settlings),
     );
     const eventsMax = Math.max(settlingMax, checks.model.replay.settleEventsMax ?? 0);
     const finished = run.finish(settles && impossible === undefined, { eventsMax });
-    onRun?.(finished, scenario);
+    onRun?.({ ...finished, settlings: settlings.concat(finished.settlings ?? []) }, scenario);
     if (finished.found !== undefined) return { ...finished, found: finished.found };
     const problem =
       impossible ??
@@ -75,10 +76,15 @@ function problemIn(
 
 const settlingMax = 1_000;
 
-function play(run: OpenRun, events: Scenario['events']): string | undefined {
+/** Adds each period of settling to `settlings`. */
+function play(
+  run: OpenRun,
+  events: Scenario['events'],
+  settlings: Settled[] = [],
+): string | undefined {
   for (const event of events) {
     const isSettling = event === 'settle';
-    for (const one of happening(run, event)) {
+    for (const one of happening(run, event, settlings)) {
       if (run.found !== undefined) return undefined;
       if (!run.take(one, 'scripted') && !isSettling) return `${describeEvent(one)} is not enabled`;
     }
@@ -86,7 +92,15 @@ function play(run: OpenRun, events: Scenario['events']): string | undefined {
   return undefined;
 }
 
-function happening({ world }: OpenRun, event: Scenario['events'][number]): readonly Event[] {
-  if (event === 'settle') return settle(world, { eventsMax: settlingMax }).events;
+function happening(
+  { world }: OpenRun,
+  event: Scenario['events'][number],
+  settlings: Settled[],
+): readonly Event[] {
+  if (event === 'settle') {
+    const settled = settle(world, { eventsMax: settlingMax });
+    settlings.push(settled);
+    return settled.events;
+  }
   return typeof event === 'function' ? callModel('a move', () => event(world)) : [event];
 }

@@ -10,6 +10,7 @@ import { keyOf, worldKey } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import { alwaysEncoding } from '../../simulation/runtime-limits.ts';
 import { sameData } from '../../simulation/same.ts';
+import { plainCycleOf } from '../../simulation/settle.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
 import { withUncachedCopy } from '../../tla/variants.ts';
@@ -66,6 +67,13 @@ function checkAgain(
   return (
     found && inconsistency(steps.slice(0, taken), `only in the second check, ${summaryOf(found)}`)
   );
+}
+
+/** No code of the model runs here, so a difference is a bug in the harness, and not a verdict. */
+export function checkCycles({ settlings = [] }: Run): void {
+  for (const settled of settlings)
+    if (plainCycleOf(settled) !== settled.cycle)
+      throw new Error('the short and the full keys of worlds disagree on the cycle of settling');
 }
 
 /** This takes precedence over a finding of the run, which previews may have caused through the hidden state. */

@@ -4,8 +4,10 @@ import { refine } from '../../../../harness/conformance/checks/refine.ts';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { createSessionCache } from '../../../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../../../harness/conformance/model/model.ts';
+import { scenario } from '../../../../harness/conformance/model/scenario.ts';
 import { Lookahead } from '../../../../harness/conformance/replay/lookahead.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
+import { WorldNumbering } from '../../../../harness/simulation/key.ts';
 import { sharesCode } from '../../../../harness/tla/compile/shared-code.ts';
 import { tally } from '../tally.ts';
 import { clients, tallyMapping, tallyModel } from '../tally-model.ts';
@@ -76,6 +78,57 @@ describe('hidden nondeterminism', () => {
     const { failure } = replay(again, tallySpec('replay'), { histories: 40, twice: true });
     expect(failure).toMatchObject({ kind: 'nondeterminism', events: expect.any(Array) });
     expect(failure?.summary).toContain('the same events diverged');
+  });
+});
+
+describe('a scenario', () => {
+  const once = scenario('one call').play({ type: 'call', node: 'c1', operation: 'add' }).settle();
+  const failureOf = (one: typeof once, twice: boolean) => {
+    const model = tallyModel({ protocol: deafAfter(1), model: { scenarios: [one] } });
+    return replay(model, tallySpec('replay'), { histories: 0, twice }).failure;
+  };
+
+  it.each([true, false])('is repeated if its assertion is %s', (holds) => {
+    const checked = once.check(() => holds);
+    expect(failureOf(checked, false)?.kind).toBe(holds ? undefined : 'scenario');
+    expect(failureOf(checked, true)?.summary).toMatch(/'one call', the code is not deterministic/);
+  });
+});
+
+describe('wrong short keys in settling', () => {
+  /** A node whose timer counts modulo 3 for ever. */
+  const tick = (state: number) =>
+    ({ state: state % 3, effects: [{ kind: 'setTimer', timer: 'tick', ticks: 1 }] }) as const;
+  const ticker = {
+    start: () => tick(0),
+    receive: () => undefined,
+    timeout: (n: number) => tick(n + 1),
+  };
+  const honest = tally(clients);
+  const protocol: typeof honest = {
+    ...honest,
+    nodes: [...honest.nodes, 't'],
+    program: (node) => (node === 't' ? ticker : honest.program(node)),
+  };
+  let count = 0;
+
+  describe.each([
+    ['that merge worlds', () => ';'],
+    ['that never repeat', () => `;${count++}`],
+  ])('%s', (_, wrongKey) => {
+    it.each([
+      ['a history', 5, []],
+      ['the end of a scenario', 0, [scenario('end').settle()]],
+      ['the middle of a scenario', 0, [scenario('middle').play('settle', () => [])]],
+    ])('are an internal error in %s', (_, histories, scenarios) => {
+      const model = tallyModel({ protocol, model: { scenarios } });
+      const run = (twice: boolean) => replay(model, tallySpec('replay'), { histories, twice });
+      expect(run(true).failure).toBeUndefined();
+      const spy = vi.spyOn(WorldNumbering.prototype, 'keyOf').mockImplementation(wrongKey);
+      onTestFinished(() => spy.mockRestore());
+      expect(run(false).failure).toBeUndefined();
+      expect(() => run(true)).toThrow('disagree on the cycle of settling');
+    });
   });
 });
 

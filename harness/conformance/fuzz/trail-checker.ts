@@ -3,6 +3,7 @@
  * passed before is only executed. Like a walk, it reports no failure itself: a whole checked run must confirm it.
  */
 import { run } from '../../simulation/apply.ts';
+import { sameData } from '../../simulation/same.ts';
 import type { World } from '../../simulation/world.ts';
 import { activate } from '../../tla/variants.ts';
 import { furtherSessions } from '../mapping/further-mappings.ts';
@@ -21,7 +22,8 @@ interface CheckedTrail {
 }
 
 export class TrailChecker {
-  readonly #passed = new WeakSet<Trail>();
+  /** For each part, a trail through it that has passed. */
+  readonly #passed = new WeakMap<Trail, Trail | undefined>();
   readonly #pairs = new Set<Feature>();
 
   /** `initial` is the world from which the walks start. */
@@ -29,19 +31,22 @@ export class TrailChecker {
     const parts: Trail[] = [];
     let known = trail;
     for (; known !== undefined && !this.#passed.has(known); known = known.before) parts.push(known);
-    if (parts.length === 0) return { isSuspect: false, steps: 0, isNew: false };
+    const events = eventsOf(trail);
+    // A later move can put a duplicate among the events of a known part, which changes the worlds after it.
+    const passed = eventsOf(known && this.#passed.get(known));
+    const firstNew = events.findIndex((event, index) => !sameData(event, passed[index]));
+    if (firstNew < 0) return { isSuspect: false, steps: 0, isNew: false };
     // The values of hidden variables follow only from the whole run.
     const infers = [session, ...furtherSessions(session, checks.model)].some((one) => one.infers);
     activate(session.spec);
-    const events = eventsOf(trail);
-    const first = infers ? 0 : eventsOf(known).length;
+    const first = infers ? 0 : firstNew;
     const ofSteps = { ...checks, nodes: false, object: undefined, condition: undefined };
     const open = startRun(session, ofSteps, run(initial, events.slice(0, first)));
     for (const event of events.slice(first))
       if (open.found === undefined) open.take(event, 'scripted');
     const { found, unjudged, explained } = open.finish(false);
-    for (const part of parts) this.#passed.add(part);
     const isSuspect = (found ?? unjudged) !== undefined;
+    if (!isSuspect) for (const part of parts) this.#passed.set(part, trail);
     return { isSuspect, steps: events.length - first, isNew: this.#hasNewPair(explained) };
   }
 

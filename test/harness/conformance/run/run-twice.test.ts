@@ -88,6 +88,14 @@ describe('a scenario', () => {
     return replay(model, tallySpec('replay'), { histories: 0, twice }).failure;
   };
 
+  it('may reorder its steps in an assertion', () => {
+    const scenarios = [once.check(({ steps }) => (steps as unknown[]).reverse().length > 1)];
+    const model = tallyModel({ model: { scenarios } });
+    expect(
+      replay(model, tallySpec('replay'), { histories: 0, twice: true }).failure,
+    ).toBeUndefined();
+  });
+
   it.each([true, false])('is repeated if its assertion is %s', (holds) => {
     const checked = once.check(() => holds);
     expect(failureOf(checked, false)?.kind).toBe(holds ? undefined : 'scenario');

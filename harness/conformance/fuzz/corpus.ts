@@ -7,6 +7,7 @@ import type { Feature } from '../replay/features.ts';
 import type { Random } from '../run/random.ts';
 import { type View, views } from './abstract-states.ts';
 import { odds } from './odds.ts';
+import type { Trail } from './trail.ts';
 import type { Place } from './walk.ts';
 
 interface Entry {
@@ -41,6 +42,7 @@ export class Corpus {
     views.map((view) => [view, { byState: new Map(), entries: [] as Entry[] }]),
   ) as Record<View, { readonly byState: Map<Feature, Entry>; readonly entries: Entry[] }>;
   readonly #onState: ((state: Feature) => void) | undefined;
+  readonly #kept: (Trail | undefined)[] = [];
   size = 0;
 
   /** `onState` is called with each new state. */
@@ -58,15 +60,22 @@ export class Corpus {
       if (cost < known.cost) {
         known.place = place;
         known.cost = cost;
+        this.#kept.push(place.trail);
       }
     } else if (entries.length < statesMax) {
       const entry = { place, cost, latest: place, visits: 1 };
       byState.set(state, entry);
       entries.push(entry);
+      this.#kept.push(place.trail);
       this.size += 1;
       this.#onState?.(state);
     }
     return byState.get(state)?.visits ?? Infinity;
+  }
+
+  /** The trails that have become the cheapest of a state since the last call. */
+  takeKept(): readonly (Trail | undefined)[] {
+    return this.#kept.splice(0);
   }
 
   /** The views that have a state. */

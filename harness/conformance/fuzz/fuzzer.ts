@@ -23,7 +23,7 @@ import { batchOf, type HistoryKind } from './history-kinds.ts';
 import { odds } from './odds.ts';
 import { preemptions } from './preemptions.ts';
 import { restore, type StoredCorpus, stored } from './stored-corpus.ts';
-import { eventsOf } from './trail.ts';
+import { eventsOf, type Trail, withoutPrefixes } from './trail.ts';
 import { TrailChecker } from './trail-checker.ts';
 
 export interface FuzzerOptions {
@@ -86,7 +86,7 @@ export class Fuzzer {
   readonly #spent = Object.fromEntries(allSearches.map((each) => [each, 0])) as typeof shares;
   #confirmationEvents = 0;
   readonly #trails = new TrailChecker();
-  /** What the walks, and the checks of those that reached no new state, have cost and found. */
+  /** What the walks, and the checks of those that were not kept, have cost and found. */
   readonly #yields = { walks: { effort: 0, finds: 1 }, checks: { effort: 0, finds: 1 } };
   #trailEffort = 0;
   readonly #fixed: Required<Guided>;
@@ -160,6 +160,10 @@ export class Fuzzer {
       if (suspect !== undefined) this.#check(this.#fixed, { kind: 'suspect', trail: suspect });
       yield;
     }
+    if (!hasSpecification(this.#fixed.model.replay)) return;
+    // The code or the specification may have changed since these runs were checked.
+    for (const trail of withoutPrefixes(this.#fixed.explorer.corpus.takeKept()))
+      yield this.#checkSteps(this.#fixed, trail, true);
   }
 
   corpus(): StoredCorpus {
@@ -241,21 +245,29 @@ export class Fuzzer {
     this.counts.runs += 1;
     this.counts.events += explorer.events - events;
     this.counts.operations += explorer.operations - operations;
-    const isKept = explorer.corpus.size > states;
     this.#yields.walks.effort += explorer.events - events;
-    this.#yields.walks.finds += Number(isKept);
+    this.#yields.walks.finds += Number(explorer.corpus.size > states);
     if (outcome.kind === 'suspect') this.#check(guided, outcome);
-    else if (hasSpecification(guided.model.replay)) this.#checkSteps(guided, outcome, isKept);
+    const kept = explorer.corpus.takeKept();
+    if (hasSpecification(guided.model.replay)) this.#checkWalk(guided, outcome, kept);
     return outcome;
   }
 
-  /** A walk to a new state always meets the specification. Checks of the others get effort in proportion to their finds. */
-  #checkSteps(guided: Guided, { trail }: Outcome, isKept: boolean): void {
+  /** What the corpus has kept always meets the specification. Checks of other walks get effort in proportion to their finds. */
+  #checkWalk(guided: Guided, outcome: Outcome, kept: readonly (Trail | undefined)[]): void {
     const { walks, checks } = this.#yields;
+    const isKept = kept.length > 0;
     if (!isKept && checks.effort / checks.finds > walks.effort / walks.finds) return;
+    if (outcome.kind !== 'suspect') this.counts.comparedRuns += 1;
+    for (const trail of withoutPrefixes([...kept, outcome.trail]))
+      this.#checkSteps(guided, trail, isKept);
+  }
+
+  #checkSteps(guided: Guided, trail: Trail | undefined, isKept: boolean): void {
+    if (this.failing !== undefined) return;
+    const { checks } = this.#yields;
     guided.stage ??= stageOf(guided.model, this.#spec);
     const result = this.#trails.check(guided.stage, guided.explorer.initial, trail);
-    this.counts.comparedRuns += 1;
     this.#trailEffort += checkedEffort * result.steps;
     if (!isKept) {
       checks.effort += checkedEffort * result.steps;

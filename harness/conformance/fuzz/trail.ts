@@ -36,3 +36,16 @@ export function eventsOf(trail: Trail | undefined): readonly Event[] {
   }
   return groups.flat();
 }
+
+/** Leaves out each trail that another one continues with no change to its events. */
+export function withoutPrefixes(
+  trails: readonly (Trail | undefined)[],
+): readonly (Trail | undefined)[] {
+  const prefixes = new Set<Trail | undefined>();
+  for (const trail of trails)
+    for (let part = trail; part !== undefined && !prefixes.has(part.before); part = part.before) {
+      if (part.moves.some(({ type }) => type === 'revive')) break;
+      prefixes.add(part.before);
+    }
+  return [...new Set(trails)].filter((trail) => !prefixes.has(trail));
+}

@@ -100,7 +100,12 @@ export function printPart<P extends Exclude<PartFailure['part'], 'check'>>(
   part: P,
   name: string,
   result: PartResult<P>,
-  { json, details, histories }: FailureFlags & { readonly histories?: number },
+  {
+    json,
+    details,
+    histories,
+    twice,
+  }: FailureFlags & { readonly histories?: number; readonly twice?: boolean },
 ): number {
   const exitCode = exitCodeOf(result.verdict);
   if (json === true) {
@@ -114,7 +119,7 @@ export function printPart<P extends Exclude<PartFailure['part'], 'check'>>(
   print(
     failures.length === 0 ? verdict : `${verdict}  ${duration(result.seconds)}  ${detailsHint}`,
   );
-  const again = reproducePart(part, name, result, { histories });
+  const again = reproducePart(part, name, result, { histories, twice });
   if (again !== undefined) print(again);
   return exitCode;
 }

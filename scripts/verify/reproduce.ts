@@ -44,7 +44,7 @@ export function reproducePart<P extends CheckingPart>(
 /** Saves the events of a failure, and returns the command that replays them. If no file can be written, they are inlined. */
 export function reproduceFailure(name: string, failure: Failure): string {
   if (failure.unstorable)
-    return 'The events are not saved, because an operation or input is not JSON.';
+    return 'The events are not saved, because an operation or input is not JSON, or is outside the scope.';
   const file = saveFailure(name, failure);
   const events = file === undefined ? { token: textOfRun(failure, '') } : { file: shortPath(file) };
   return lockstep(['replay', name], events);

@@ -11,11 +11,17 @@ beforeEach(() => {
 afterEach(() => own.remove());
 
 /** A register that takes three writes, and must not hold `bad`. */
-async function create({ stored = 'value', offered = '[1, 2, 3]', bad = '-1' }) {
+async function create({
+  stored = 'value',
+  offered = '[1, 2, 3]',
+  bad = '-1',
+  scripted = '[]',
+  scope = '',
+}) {
   await own.create('cell');
   writeFileSync(
     join(own.path, 'cell/model.ts'),
-    `import { call, callsOf, defineModel, nodeInvariant } from 'lockstep/model';
+    `import { call, callsOf, defineModel, nodeInvariant, scenario } from 'lockstep/model';
 let outside = 0;
 const done = { kind: 'complete', outcome: { type: 'ok' } };
 const program = {
@@ -27,7 +33,8 @@ const protocol = { name: 'cell', nodes: ['c'], clients: ['c'], program: () => pr
 const workload = (world) => callsOf(world, 'c') < 3 ? ${offered}.map((value) => call('c', { value })) : [];
 export const model = defineModel({
   name: 'cell',
-  replay: { protocol, workload, options: {}, faults: [], crashesMax: 0, histories: 20, eventsMax: 9 },
+  replay: { protocol, workload, options: {}, faults: [], crashesMax: 0, histories: 20, eventsMax: 9, ${scope} },
+  scenarios: ${scripted}.map((value) => scenario('write').play(call('c', { value }))),
   invariants: [nodeInvariant('good', () => true, ({ value }) => value !== ${bad})],
 });`,
   );
@@ -41,6 +48,11 @@ test.each([
   [{ offered: "((outside ||= callsOf(world, 'c')) ? [] : [1])" }, 'the workload gave two lists'],
   [{ stored: 'value.sort()', offered: '[[2, 1]]' }, '{value: [2, 1]}'],
   [{ stored: '((node) => (node.parent = node))({})' }, 'not plain data'],
+  [{ scripted: '[9]', bad: '9' }, "in the scenario 'write'"],
+  [{ scripted: '[9]', bad: '(value === 9 && !outside++ ? 9 : -1)' }, 'The code is not at fault'],
+  [{ scripted: '[9]', stored: 'value === 9 && outside++ < 2 ? -1 : 0' }, 'not deterministic'],
+  [{ stored: 'Math.sign(1 / value)', offered: '[-0]' }, '[violation]'],
+  [{ stored: "'a' in value ? -1 : 0", offered: '[{ a: undefined }]' }, '[violation]'],
   [{ offered: '[5n]', bad: '5n' }, '[violation]'],
   [{ offered: '[Infinity]', bad: 'Infinity' }, '[violation]'],
   [{ stored: 'value.size', offered: '[new Set([1])]', bad: '1' }, '[violation]'],
@@ -72,5 +84,13 @@ test('a Set that cannot be protected from changes is refused', async () => {
   expect(await own.run('replay', 'cell')).toMatchObject({
     status: 64,
     stderr: expect.stringContaining('Object.freeze does not protect a Set'),
+  });
+});
+
+test.each(['replay', 'fuzz'])('%s refuses a clock that lacks a bound', async (command) => {
+  await create({ scope: "clock: { share: 1 }, ...{ faults: ['pause'] }" });
+  expect(await own.run(command, 'cell')).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining('needs a bound in clock.pause'),
   });
 });

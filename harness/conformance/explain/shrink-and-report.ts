@@ -10,7 +10,7 @@ import { statefulMapping } from '../run/run-twice.ts';
 import { shrink } from '../shrink/shrink.ts';
 import { shrinkersOf } from '../shrink/shrink-simplify.ts';
 import { begin, offerRun, type ReportOptions, reportRun } from './failure.ts';
-import { reportUnrepeatable } from './unrepeatable.ts';
+import { reportUnrepeatable, withStorability } from './unrepeatable.ts';
 
 const eventTriesMax = 2_000;
 
@@ -49,7 +49,8 @@ export function shrinkAndReport(
   const run = runOnce(session, checks, events, settles);
   const { found } = run;
   if (found === undefined) return reportUnrepeatable(session, failing, options);
-  const failure = reportRun(session, checks, { ...run, found }, options);
+  const shrunk = withStorability({ session, checks }, { ...run, found }, options);
+  const failure = reportRun(session, checks, shrunk, options);
   const { investigation } = options;
   if (investigation?.hasStopped('events') !== true) return failure;
   return { ...failure, unshrunk: investigation.seconds === 0 ? 'skipped' : 'unfinished' };

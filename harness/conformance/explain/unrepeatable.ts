@@ -3,14 +3,16 @@
  * deterministic. If it reaches the same states, a check of the model has changed its answer, and the code is not to blame.
  */
 
+import { isJson } from '../../simulation/strict.ts';
 import { type Finding, summaryOf } from '../mapping/finding.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Failure } from '../result/result.ts';
 import type { Run } from '../run/run.ts';
-import { eventListOf } from '../run/run.ts';
+import { eventListOf, runEvents } from '../run/run.ts';
 import { hiddenNondeterminism } from '../run/run-twice.ts';
+import type { Stage } from '../run/stage.ts';
 import { eventLines } from './event-table.ts';
-import type { ReportOptions } from './failure.ts';
+import type { FailingRun, ReportOptions } from './failure.ts';
 import { functionFinder } from './function-of-action.ts';
 
 /** Code that uses random numbers may repeat itself once by luck. */
@@ -47,4 +49,16 @@ export function reportUnrepeatable(session: Session, run: Run, options: ReportOp
     events,
     guilty: blame,
   };
+}
+
+/** Marks a run whose events would pass if they were saved: JSON loses `-0` and `undefined`, and a scenario may leave the scope. */
+export function withStorability(
+  { session, checks }: Stage,
+  run: FailingRun,
+  options: ReportOptions,
+): FailingRun {
+  const events = eventListOf(run);
+  if (options.buildsReport === false || !isJson(events)) return run;
+  const { found } = runEvents(session, checks, JSON.parse(JSON.stringify(events)));
+  return found === undefined ? { ...run, unstorable: true } : run;
 }

@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import type { Fault } from '../../simulation/fault.ts';
 import type { Scope } from '../model/model.ts';
 import { clockProblem } from '../model/timed/clock-scope.ts';
+import { InvalidModelError } from '../model/validation/invalid-model.ts';
 
 /** The relative weight of each group of events. One deliverable message has weight 1. */
 export interface Weights {
@@ -81,7 +82,7 @@ export function plans(scope: Scope, eventsMax: number): fc.Arbitrary<Plan> {
   );
   if (scope.clock === undefined) return untimed;
   const problem = clockProblem(scope);
-  if (problem !== undefined) throw new TypeError(`${scope.protocol.name}: ${problem}`);
+  if (problem !== undefined) throw new InvalidModelError(`${scope.protocol.name}:`, [problem]);
   const { share } = scope.clock;
   const pace = fc.record({
     load: fc.constantFrom(3, 0.4, 1.5, 6, 15),

@@ -56,7 +56,8 @@ export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } =
     cases: (result) => [ofSearch(result, 'evidence:')],
     replayed: repeatable,
     flags({ failure, seed, rounds, histories, depth }, asked) {
-      if (failure?.kind === 'scenario') return { seed };
+      if (failure?.kind === 'scenario')
+        return { seed, twice: asked.twice, histories: asked.histories };
       const isOneRound = failure === undefined && rounds === undefined;
       const many = isOneRound ? histories - (depth?.varied ?? 0) : asked.histories;
       return { seed, twice: failure !== undefined, histories: many };

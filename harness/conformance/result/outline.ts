@@ -12,6 +12,6 @@ export interface Outlined {
   readonly outline?: Outline;
   /** Set if shrinking was turned off or did not finish, so that the events may not be minimal. */
   readonly unshrunk?: 'skipped' | 'unfinished';
-  /** Set if JSON cannot hold an operation or input of the events, so that only the seed reproduces the failure. */
+  /** Set if the events are not JSON or are outside the scope, so that only the seed reproduces the failure. */
   readonly unstorable?: true;
 }

@@ -2,10 +2,10 @@
 
 import { describeEvent } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
-import { ProgramError } from '../../simulation/program-error.ts';
+import { NondeterminismError, ProgramError } from '../../simulation/program-error.ts';
 import { type Settled, settle } from '../../simulation/settle.ts';
 import { callModel, ModelError } from '../mapping/dictionary.ts';
-import type { Finding } from '../mapping/finding.ts';
+import { type Finding, thrown } from '../mapping/finding.ts';
 import type { Session } from '../mapping/session.ts';
 import { problemOf } from '../model/check-results.ts';
 import type { Model } from '../model/model.ts';
@@ -25,7 +25,7 @@ export function failingScenario(
     const run = startRun(session, checks);
     const settles = scenario.events.at(-1) === 'settle';
     const settlings: Settled[] = [];
-    const impossible = problemIn(() =>
+    const impossible = problemIn(scenario, () =>
       play(run, scenario.events.slice(0, settles ? -1 : undefined), settlings),
     );
     const eventsMax = Math.max(settlingMax, checks.model.replay.settleEventsMax ?? 0);
@@ -34,15 +34,10 @@ export function failingScenario(
     if (finished.found !== undefined) return { ...finished, found: finished.found };
     const problem =
       impossible ??
-      problemIn(() =>
+      problemIn(scenario, () =>
         callModel('its assertion', () => problemOf(scenario.wrong(finished), scenario.name)),
       );
-    if (problem === undefined) continue;
-    const { name } = scenario;
-    return {
-      ...finished,
-      found: { kind: 'scenario', name, class: `scenario|${name}`, ...problem },
-    };
+    if (problem !== undefined) return { ...finished, found: problem };
   }
   return undefined;
 }
@@ -61,15 +56,15 @@ export function* scenarioRuns(
 }
 
 /** An error of the code or the model fails the scenario. Any other is a bug in the harness. */
-function problemIn(
-  part: () => string | undefined,
-): { readonly message: string; readonly hasThrown?: true } | undefined {
+function problemIn({ name }: Scenario, part: () => string | undefined): Finding | undefined {
+  const found = { kind: 'scenario', name, class: `scenario|${name}` } as const;
   try {
     const message = part();
-    return message === undefined ? undefined : { message };
+    return message === undefined ? undefined : { ...found, message };
   } catch (error) {
-    if (error instanceof ProgramError) return { message: error.message };
-    if (error instanceof ModelError) return { message: error.message, hasThrown: true };
+    if (error instanceof NondeterminismError) return thrown(error, 'implementation');
+    if (error instanceof ProgramError) return { ...found, message: error.message };
+    if (error instanceof ModelError) return { ...found, message: error.message, hasThrown: true };
     throw error;
   }
 }

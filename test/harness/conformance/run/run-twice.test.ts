@@ -98,7 +98,7 @@ describe('a scenario', () => {
 
   it.each([true, false])('is repeated if its assertion is %s', (holds) => {
     const checked = once.check(() => holds);
-    expect(failureOf(checked, false)?.kind).toBe(holds ? undefined : 'scenario');
+    expect(failureOf(checked, false)?.kind).toBe(holds ? undefined : 'nondeterminism');
     expect(failureOf(checked, true)?.summary).toMatch(/'one call', the code is not deterministic/);
   });
 });

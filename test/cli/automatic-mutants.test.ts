@@ -63,3 +63,12 @@ test.runIf(isWhole)('a share of a thorough run has its part of the automatic mut
   const { automatic } = await mutateModel(model, { ...model.project, sources: [] }, options);
   expect(automatic?.mutants.length).toBe(Math.ceil((Number(automatic?.generated.spec) - 1) / 5));
 });
+
+test('a required score does not pass without code to mutate', async () => {
+  await own.create('tally');
+  const located = await locateModel(join(own.path, 'tally'));
+  const model = { ...located, mutants: [], mutationScore: 'required' as const };
+  await expect(
+    mutateModel(model, { ...model.project, sources: [] }, { sample: true }),
+  ).rejects.toThrow('no code to mutate');
+});

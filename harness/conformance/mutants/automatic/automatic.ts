@@ -6,6 +6,7 @@
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Spec } from '../../../tla/spec.ts';
 import type { Model } from '../../model/model.ts';
+import { InvalidModelError } from '../../model/validation/invalid-model.ts';
 import type { AutomaticMutant, AutomaticResult } from '../../result/mutants-result.ts';
 import type { Failure, OnProgress } from '../../result/result.ts';
 import { withImports } from '../imported-file.ts';
@@ -98,10 +99,23 @@ const bounds = {
   },
 } as const;
 
+/** A score of no mutants would pass. `living` is set by `verify`, whose model may have `equivalents` for the specification only. */
+function requireCode(
+  { name, mutationScore }: Model,
+  { files, side, living }: AutomaticOptions,
+): void {
+  if (files.length > 0 || side === 'spec' || living === 0) return;
+  if (mutationScore === 'required' || (side === 'code' && living === undefined))
+    throw new InvalidModelError(name, [
+      'has no code to mutate: tag its functions with @spec, or list its files in `files.sources`',
+    ]);
+}
+
 export async function mutateAutomatically(
   model: Model,
   options: AutomaticOptions,
 ): Promise<AutomaticResult> {
+  requireCode(model, options);
   const { clock = () => performance.now(), seed = defaultSeed, checkpoint } = options;
   const begun = clock();
   const elapsed = () => (clock() - begun) / 1000;

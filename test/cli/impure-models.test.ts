@@ -49,7 +49,10 @@ test.each([
   [{ stored: 'value.sort()', offered: '[[2, 1]]' }, '{value: [2, 1]}'],
   [{ stored: '((node) => (node.parent = node))({})' }, 'not plain data'],
   [{ scripted: '[9]', bad: '9' }, "in the scenario 'write'"],
-  [{ scripted: '[9]', bad: '(value === 9 && !outside++ ? 9 : -1)' }, 'The code is not at fault'],
+  [
+    { scripted: '[9]', bad: '(value === 9 && outside++ % 2 === 0 ? 9 : -1)' },
+    'The code is not at fault',
+  ],
   [{ scripted: '[9]', stored: 'value === 9 && outside++ < 2 ? -1 : 0' }, 'not deterministic'],
   [{ stored: 'Math.sign(1 / value)', offered: '[-0]' }, '[violation]'],
   [{ stored: "'a' in value ? -1 : 0", offered: '[{ a: undefined }]' }, '[violation]'],

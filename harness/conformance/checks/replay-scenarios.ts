@@ -1,4 +1,4 @@
-/** The scenarios of replay. Like that of a random history, a failure counts only if it recurs. */
+/** The scenarios of replay. As in a random history, a check of the model must fail again on the same events. */
 import { type ReportOptions, reportRun } from '../explain/failure.ts';
 import { reportUnrepeatable, withStorability } from '../explain/unrepeatable.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -48,6 +48,11 @@ function unrepeatable(
   run: Failing,
   options: ReportOptions,
 ): Failure | undefined {
-  const recurs = failingScenario(session, checks, [scenario])?.found.class === run.found.class;
+  // Moves and assertions may keep state, so only the events are repeated.
+  if (run.found.kind === 'scenario') return undefined;
+  const chosen = run.steps.slice(0, run.chosen).map(({ event }) => event);
+  const events = run.endsWithSettling ? [...chosen, 'settle' as const] : chosen;
+  const recorded = { ...scenario, events, wrong: () => undefined };
+  const recurs = failingScenario(session, checks, [recorded])?.found.class === run.found.class;
   return recurs ? statefulMapping(session, run) : reportUnrepeatable(session, run, options);
 }

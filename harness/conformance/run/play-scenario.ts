@@ -12,7 +12,7 @@ import type { Model } from '../model/model.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { type Checks, type OpenRun, type Run, startRun } from './run.ts';
 
-export type Failing = Run & { readonly found: Finding };
+export type Failing = Run & { readonly found: Finding; readonly endsWithSettling?: boolean };
 
 /** The first scenario that fails. */
 export function failingScenario(
@@ -29,9 +29,11 @@ export function failingScenario(
       play(run, scenario.events.slice(0, settles ? -1 : undefined), settlings),
     );
     const eventsMax = Math.max(settlingMax, checks.model.replay.settleEventsMax ?? 0);
-    const finished = run.finish(settles && impossible === undefined, { eventsMax });
+    const endsWithSettling = settles && impossible === undefined;
+    const finished = run.finish(endsWithSettling, { eventsMax });
     onRun?.({ ...finished, settlings: settlings.concat(finished.settlings ?? []) }, scenario);
-    if (finished.found !== undefined) return { ...finished, found: finished.found };
+    if (finished.found !== undefined)
+      return { ...finished, found: finished.found, endsWithSettling };
     const problem =
       impossible ??
       problemIn(scenario, () =>

@@ -88,6 +88,18 @@ describe('a scenario', () => {
     return replay(model, tallySpec('replay'), { histories: 0, twice }).failure;
   };
 
+  it('keeps its violation if its moves can be played only once', () => {
+    const calls: Event[] = [{ type: 'call', node: 'c1', operation: 'add' }];
+    const scenarios = [
+      scenario('queue')
+        .play(() => calls.splice(0))
+        .settle(),
+    ];
+    const spec = tallySpec('replay', { invariant: 'Few' });
+    const { failure } = replay(tallyModel({ model: { scenarios } }), spec, { histories: 0 });
+    expect(failure?.kind).toBe('invariant');
+  });
+
   it('may reorder its steps in an assertion', () => {
     const scenarios = [once.check(({ steps }) => (steps as unknown[]).reverse().length > 1)];
     const model = tallyModel({ model: { scenarios } });
@@ -98,7 +110,7 @@ describe('a scenario', () => {
 
   it.each([true, false])('is repeated if its assertion is %s', (holds) => {
     const checked = once.check(() => holds);
-    expect(failureOf(checked, false)?.kind).toBe(holds ? undefined : 'nondeterminism');
+    expect(failureOf(checked, false)?.kind).toBe(holds ? undefined : 'scenario');
     expect(failureOf(checked, true)?.summary).toMatch(/'one call', the code is not deterministic/);
   });
 });

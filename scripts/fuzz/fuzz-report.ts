@@ -3,6 +3,7 @@
 import { type FuzzResult, noSpecificationRemark } from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { colors, count, duration, inLines, plural } from '../command/output.ts';
+import { reachedLines } from '../verify/account-report.ts';
 
 export function fuzzLines(result: FuzzResult, margin = 0): readonly string[] {
   const { runs, comparedRuns, events, seconds, states, unconfirmed } = result;
@@ -28,6 +29,7 @@ export function fuzzLines(result: FuzzResult, margin = 0): readonly string[] {
           `${plural(states, 'abstract state')}, ${Math.round((100 * result.lateStates) / states)}% of them found in the second half`,
         ]
       : []),
+    ...reachedLines(result),
     ...remarks,
     ...result.shortfalls.map((shortfall) => colors.magenta(printable(shortfall))),
   ];

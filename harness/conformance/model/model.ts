@@ -256,6 +256,11 @@ export interface Model extends ChecksBySetup {
   readonly object?: SequentialObject<any, any, any>;
   /** A check of each finished run, beside the object or instead of it. */
   readonly condition?: Condition;
+  /**
+   * Predicates, by name, that some world of some run must satisfy, such as `two nodes lead`. `replay`
+   * and `fuzz` count the runs that reach each one, and are `vacuous` if none does.
+   */
+  readonly sometimes?: Readonly<Record<string, (world: World) => boolean | undefined>>;
   /** Minimums below which a run is `vacuous`: checked operations, and the histories in which each fault was effective. */
   readonly evidence: {
     readonly operations: number;

@@ -13,6 +13,7 @@ const zeroTexts = {
   timed: (name) => `timed property "${name}" was never decided`,
   timerBounds: (name) => `no step set a timer "${name}"`,
   settled: () => 'no run was settled, so `settled` was never checked',
+  sometimes: (name) => `no run reached '${name}'`,
   scenarios: (name) => `the scenario '${name}' did not run`,
   fairness: () =>
     'no history came to rest with all variables mapped, so `fairness` was never checked',

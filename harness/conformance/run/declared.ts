@@ -29,6 +29,7 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
   // Only checked runs count these.
   timerBounds: () => [],
   settled: ({ replay }) => oneIf(replay.settled ?? replay.protocol.clients.length),
+  sometimes: ({ sometimes = {} }) => Object.keys(sometimes).filter((name) => sometimes[name]),
   scenarios: ({ scenarios }) => namesOf(scenarios),
   fairness: ({ fairness }) => oneIf(fairness),
   messageChecks: ({ messageChecks }) => (messageChecks ? ['duplicates', 'retries'] : []),

@@ -17,6 +17,7 @@ import {
 } from './declared.ts';
 import type { Run } from './run.ts';
 import { faultCountsOf, timedCountsOf } from './run-counts.ts';
+import { reachedIn } from './sometimes.ts';
 import { unlessThrown } from './what-if.ts';
 
 type Entry = { -readonly [Key in keyof Account]: Account[Key] };
@@ -94,6 +95,9 @@ export class Ledger {
       if (model.condition) this.add('condition', model.condition.name);
     }
     this.add('settled', '', rest !== undefined);
+    if (model.sometimes)
+      for (const name of reachedIn(model, [run.initial, ...run.steps.map(({ after }) => after)]))
+        this.add('sometimes', name);
     this.add('settings', '', setting !== undefined && hadWorkload(run));
     this.#addServerCrashes(run, model.replay);
     this.add('clock', '', world.clock !== undefined);

@@ -54,6 +54,7 @@ describe.each(Object.entries(searches))('%s', (_, search) => {
       "'twin (2)' applied",
       { invariants: [always, never].map((applies) => nodeInvariant('twin', applies, always)) },
     ],
+    ["no run reached 'overflow'", { sometimes: { start: always, overflow: never } }],
     ['crash of a server', { replay: { mayCrash: never } }],
     [
       'drawn setting had a workload',
@@ -78,6 +79,23 @@ describe.each(Object.entries(searches))('%s', (_, search) => {
   ])('is vacuous: %s', async (text, changes) => {
     const { verdict, shortfalls } = await search(tallyWith(changes));
     expect([verdict, shortfalls]).toEqual(['vacuous', [expect.stringContaining(text)]]);
+  });
+
+  test('counts the runs that reach a predicate, also if they leave it again', async () => {
+    const sometimes: Model['sometimes'] = {
+      'the server is down': ({ nodes }) => nodes.get('s')?.up === false,
+    };
+    const { verdict, accounts } = await search(tallyWith({ sometimes }));
+    const [account] = accounts?.filter(({ kind }) => kind === 'sometimes') ?? [];
+    expect([verdict, account?.name]).toEqual(['ok', 'the server is down']);
+    expect(account?.count).toBeGreaterThan(1);
+  });
+
+  test.each([
+    ["the check 'wrong' returned yes", () => 'yes'],
+    ["the predicate 'wrong' of `sometimes` threw", () => JSON.parse('')],
+  ])('refuses a predicate: %s', async (text, wrong: () => unknown) => {
+    await expect(search(tallyWith({ sometimes: { wrong } as never }))).rejects.toThrow(text);
   });
 
   test('names a PROPERTY that no single step can show', async () => {
@@ -136,6 +154,17 @@ test('the commands name what they did not check, and an undecided event list is 
     "condition: { name: 'hard', judge: () => ({ verdict: 'unknown', reason: 'too long' }) },";
   await own.create('hard', ['model.ts', 'object: counter,', condition]);
   expect(await replayed('hard')).toContain('[unknown]  too long');
+});
+
+test('replay prints the count of each predicate, and one event list need not reach any', async () => {
+  const fields = 'object: counter, sometimes: { begun: () => true, ended: () => false },';
+  await own.create('staged', ['model.ts', 'object: counter,', fields]);
+  const { stdout } = await own.run('replay', 'staged', '--histories', '5');
+  expect(stdout).toMatch(/'begun' reached in \d+ runs\n.*no run reached 'ended'.*\[vacuous\]/s);
+  const events = [{ type: 'call', node: 'client', operation: { type: 'addAndGet', amount: 1 } }];
+  expect((await own.run('replay', 'staged', '--token', JSON.stringify(events))).stdout).toMatch(
+    /\[ok\].*sometimes \(ended\)/,
+  );
 });
 
 describe.each([

@@ -109,7 +109,7 @@ export type StressClaim = (typeof stressClaims)[number][0];
 
 export type Requirement = Exclude<
   AccountKind,
-  'refine' | 'formulas' | 'timerBounds' | 'faults' | 'settings' | 'survives' | 'clock'
+  'refine' | 'formulas' | 'timerBounds' | 'faults' | 'settings' | 'survives' | 'clock' | 'sometimes'
 >;
 
 /** Each is false after one call. The text is part of the report of its failure. */

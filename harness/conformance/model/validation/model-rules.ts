@@ -119,6 +119,7 @@ export const modelFields: Table<Model> = {
   run,
   object,
   condition,
+  sometimes: recordOf(callback),
   evidence: required(
     section<Model['evidence']>({
       operations: required(number),

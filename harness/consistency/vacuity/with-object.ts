@@ -53,7 +53,8 @@ function* withoutUpdates(history: History, object: AnyObject): Generator<History
   let count = 0;
   for (const one of history) {
     if (one.outcome !== 'ok' || isBlind(one, object)) continue;
-    if (otherOutputs(one, object.initial, object) === undefined) continue;
+    if (outputsIn(object.initial, one, object).some((output) => isSameAnswer(output, one.output)))
+      continue;
     yield [one];
     if (++count === aloneMax) return;
   }
@@ -67,8 +68,8 @@ function* inOtherStates(
   const tried = new Set<string>();
   const initial: Reached = { state: object.initial, since: -Infinity, isAcknowledged: false };
   for (const { state, since, isAcknowledged } of [initial, ...states]) {
-    const outputs = since <= observer.return ? otherOutputs(observer, state, object) : undefined;
-    if (outputs === undefined) continue;
+    if (since > observer.return) continue;
+    const outputs = outputsIn(state, observer, object);
     // The operation would block in this state, so it must not complete before a later update.
     if (outputs.length === 0 && isAcknowledged) {
       const kept = history.filter((one) => one.invoke <= since && one !== observer);
@@ -77,6 +78,7 @@ function* inOtherStates(
       yield [...kept, { ...observer, invoke, return: invoke + 1 }];
     }
     for (const output of outputs) {
+      if (isSameAnswer(output, observer.output)) continue;
       const key = `${isAcknowledged} ${contentKey(output)}`;
       if (tried.has(key)) continue;
       tried.add(key);
@@ -87,10 +89,8 @@ function* inOtherStates(
   }
 }
 
-/** The outputs that the operation has in this state, or `undefined` if its own is among them. */
-function otherOutputs(one: Operation, state: unknown, object: AnyObject): unknown[] | undefined {
-  const outputs = object.apply(state, one.input, one).map(({ output }) => output);
-  return outputs.some((output) => isSameAnswer(output, one.output)) ? undefined : outputs;
+function outputsIn(state: unknown, one: Operation, object: AnyObject): unknown[] {
+  return object.apply(state, one.input, one).map(({ output }) => output);
 }
 
 /** The states after the updates in their order, in reverse, repeated, and in all short sequences. */

@@ -177,14 +177,17 @@ describe('with an object', () => {
     ): unknown[] => [
       ...object.apply(state, one.input, one).map(({ output }) => output),
       ...updates.flatMap((update) =>
-        object.apply(state, update.input, update).flatMap((next) =>
-          outputsAfter(
-            object,
-            next.state,
-            updates.filter((other) => other !== update),
-            one,
+        object
+          .apply(state, update.input, update)
+          .filter(({ output }) => isSameAnswer(output, update.output))
+          .flatMap((next) =>
+            outputsAfter(
+              object,
+              next.state,
+              updates.filter((other) => other !== update),
+              one,
+            ),
           ),
-        ),
       ),
     ];
     let vacuous = 0;

@@ -4,16 +4,18 @@ import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 import { workerFlags } from './bin/v8-flags.js';
 import { isCi } from './scripts/verify/is-ci.ts';
 import { ProgressByProtocol } from './test/progress.ts';
-import { unselectedProtocols } from './test/selected-protocols.ts';
+import { listedIn, unselectedProtocols } from './test/selected-protocols.ts';
+import { verifiedProtocols } from './test/verified-protocols.ts';
 
 // UPDATE=1 rewrites the scenario files; RESULTS names a file for the results as JSON, for .ci/run.
 const { UPDATE, RESULTS } = process.env;
 
-/** The short suite tests the protocols. The harness's own tests belong to the full suite. */
-const shortSuite = [
-  'test/models/{check,brief}.test.ts',
-  'test/{protocols,lib}/**/*.test.ts',
-  'test/tidy.test.ts',
+const unitTestsOf = (protocol: string) => `test/protocols/${protocol}/**/*.test.ts`;
+
+/** The short suite checks every protocol, and runs the unit tests of those that have changed. */
+const shortSuite = (verified: readonly string[]) => [
+  'test/models/protocols.test.ts',
+  ...verified.map(unitTestsOf),
 ];
 
 /** Starts the tests that run every protocol first. Vitest starts short files last, and these are short but slow. */
@@ -31,11 +33,15 @@ export default defineConfig(({ mode }) => {
   const namesFiles =
     parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true }).filter.length > 0;
   const isShort = !isCi() && !namesFiles;
+  if (isShort) process.env.WHOLE = '1';
+  // .ci/run has run the short suite before.
+  const exclude =
+    mode === 'rest' ? shortSuite(listedIn('VERIFY') ?? []) : unselectedProtocols.map(unitTestsOf);
   const reporters = isShort ? ['minimal', new ProgressByProtocol()] : ['default'];
   return {
     test: {
-      include: isShort ? shortSuite : ['test/**/*.test.ts'],
-      exclude: unselectedProtocols.map((name) => `test/protocols/${name}/**`),
+      include: isShort ? shortSuite(verifiedProtocols) : ['test/**/*.test.ts'],
+      exclude,
       setupFiles: ['test/setup.ts'],
       pool: 'forks',
       execArgv: [
@@ -50,7 +56,8 @@ export default defineConfig(({ mode }) => {
       // Tests are bound by the processor and share nothing.
       maxWorkers: availableParallelism(),
       sequence: { sequencer: CatalogueFirst },
-      maxConcurrency: 2,
+      // In the short suite, a job is ready whenever a worker process becomes free.
+      maxConcurrency: isShort ? availableParallelism() + 1 : 2,
       testTimeout: 300_000,
       hookTimeout: 300_000,
       // The default of one second would be a timing assertion.

@@ -1,42 +1,39 @@
-/** CI checks in full what a change can affect. */
+/** `npm test` and CI verify what a change can affect. */
 import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { changesSince, chooseProtocols, sample } from '../scripts/dev/ci/choose-protocols.ts';
+import { changedFiles, forkPoint, recentPoint, upstreamPoint } from '../scripts/dev/ci/changes.ts';
+import { chooseProtocols } from '../scripts/dev/ci/choose-protocols.ts';
 import { protocolNames, root } from '../scripts/repository.ts';
 import { temporaryFolder } from './runtime/temporary-folder.ts';
 
-const chosen = (changes: Record<string, number>, among = ['saga', 'newsql', 'paxos-commit']) => {
-  const { checked, left } = chooseProtocols(root, among, new Map(Object.entries(changes)));
-  return { checked: checked.slice(sample.length), left };
-};
+const among = ['saga', 'newsql', 'paxos-commit'];
 
 test.each([
-  ['harness/verify.ts', []],
-  ['specs/saga/README.md', []],
+  ['scripts/judge.ts', []],
+  ['harness/verify.ts', among],
   ['specs/saga/Saga.tla', ['saga']],
   ['test/protocols/saga/new.test.ts', ['saga']],
   ['impl/raft/election.ts', ['newsql']],
-])('a change of %s adds %j to the sample', (path, checked) => {
-  expect(chosen({ [path]: 1 })).toEqual({ checked, left: [] });
+])('after a change of %s, CI verifies %j', (path, verified) => {
+  expect(chooseProtocols(root, among, [path]).verified).toEqual(verified);
 });
 
 test('a shared module counts for the protocols that name it', () => {
-  const { checked } = chosen({ 'specs/lib/TCommit.tla': 1 }, ['tcp', 'paxos-commit']);
-  expect(checked).toEqual(['paxos-commit']);
+  const { verified } = chooseProtocols(root, ['tcp', 'paxos-commit'], ['specs/lib/TCommit.tla']);
+  expect(verified).toEqual(['paxos-commit']);
 });
 
-test('beyond the limit, own changes come first, and the rest is named', () => {
-  const { checked, left } = chosen({ 'impl/protocol.ts': 90, 'impl/tcp/new.ts': 1 }, [
-    ...protocolNames(),
-  ]);
-  expect(checked[0]).toBe('tcp');
-  expect(left).not.toEqual([]);
-  expect([...sample, ...checked, ...left].sort()).toEqual(protocolNames());
+test('every changed protocol is verified, and the most changed one joins the sample', () => {
+  const changed = [...protocolNames().map((name) => `impl/${name}/a.ts`), 'impl/tcp/b.ts'];
+  const { verified, sampled } = chooseProtocols(root, protocolNames(), changed);
+  expect(verified).toEqual(protocolNames());
+  expect(sampled).toContain('tcp');
+  expect(sampled.length).toBeLessThan(verified.length / 2);
 });
 
-test('the change is what followed the base, or else the recent commits', () => {
+function checkout() {
   const cwd = temporaryFolder();
   const git = (words: string, date = '') =>
     execFileSync(
@@ -47,16 +44,43 @@ test('the change is what followed the base, or else the recent commits', () => {
         env: { ...process.env, GIT_COMMITTER_DATE: date },
       },
     );
-  const commit = (file: string, hour: number) => {
-    writeFileSync(join(cwd, file), 'one\ntwo\n');
+  const write = (file: string, text = 'one\n') => writeFileSync(join(cwd, file), text);
+  const commit = (file: string, hour = 10) => {
+    write(file);
     git('add .');
     git('commit -q --no-gpg-sign -m change', `2030-01-01T${hour}:00:00Z`);
   };
-  git('init -q');
+  git('init -q -b main');
+  return { cwd, git, write, commit };
+}
+
+test('for CI, the change is what followed the base, or else the recent commits', () => {
+  const { cwd, commit } = checkout();
   commit('old', 10);
-  expect([...changesSince(cwd).keys()]).toEqual(['old']);
+  expect(changedFiles(cwd, recentPoint(cwd))).toEqual(['old']);
   commit('recent', 19);
   commit('last', 20);
-  expect(Object.fromEntries(changesSince(cwd))).toEqual({ recent: 2, last: 2 });
-  expect([...changesSince(cwd, 'HEAD~1').keys()]).toEqual(['last']);
+  expect(changedFiles(cwd, recentPoint(cwd))).toEqual(['last', 'recent']);
+  expect(changedFiles(cwd, forkPoint(cwd, 'HEAD~1'))).toEqual(['last']);
+});
+
+test('for npm test, it is what differs from the upstream branch, committed or not', () => {
+  const { cwd, git, write, commit } = checkout();
+  const changed = () => changedFiles(cwd, upstreamPoint(cwd) as string).toSorted();
+  commit('edited');
+  expect(changed()).toEqual([]);
+  git('checkout -q --track -b topic main');
+  commit('committed');
+  write('edited', 'two\n');
+  write('néw file');
+  write('README.md');
+  expect(changed()).toEqual(['committed', 'edited', 'néw file']);
+});
+
+test("a copy without git has no upstream, also inside another project's checkout", () => {
+  const { cwd, commit } = checkout();
+  commit('other');
+  mkdirSync(join(cwd, 'copy'));
+  expect(upstreamPoint(join(cwd, 'copy'))).toBeUndefined();
+  expect(upstreamPoint(temporaryFolder())).toBeUndefined();
 });

@@ -1,16 +1,16 @@
-/**
- * How much the tests do. The short suite has few random cases, and for each protocol its smaller configurations, with
- * every property, and the quick check of its code (quick-check.ts). The full suite runs if `CI` is set. `npm run test:all`
- * adds the large scopes of refinement.
- */
+/** How much the tests do. vitest.config.ts sets the variables; CONTRIBUTING.md lists the suites. */
 import { isCi } from '../scripts/verify/is-ci.ts';
 
-export const isWhole = isCi();
+/** False only for files that are named on the command line without `CI`. They skip their slow tests. */
+export const isWhole = isCi() || process.env.WHOLE === '1';
 
-/** Set by `npm run test:all`, in vitest.config.ts. */
+/** True in `npm run test:all`, which adds what is too slow for every commit. */
 export const isNightly = process.env.NIGHTLY === '1';
 
-/** How many random cases: `all` of them, or a `few`. They come from a fixed seed, so the few are among the others. */
+/**
+ * How many random cases: `all` of them in `npm run test:all`, and otherwise a `few`. They come from
+ * a fixed seed, so the few are among the others.
+ */
 export function cases(all: number, few: number): number {
-  return isWhole ? all : few;
+  return isNightly ? all : few;
 }

@@ -1,29 +1,32 @@
-/** The output of the short suite: a line for each protocol as soon as its specification and its code have been checked. */
+/** The output of `npm test`: a line for each protocol as soon as it has been checked, and what was left out. */
 import type { Reporter, TestSuite } from 'vitest/node';
 import { selectedProtocols } from './selected-protocols.ts';
-
-/** These files have one suite for each protocol, under its name. */
-const checks = /\/test\/models\/(check|brief)\.test\.ts$/;
-const checkCount = 2;
+import { knowsChanges, verifiedProtocols } from './verified-protocols.ts';
 
 export class ProgressByProtocol implements Reporter {
-  readonly #results = new Map<string, readonly boolean[]>();
   #done = 0;
 
+  /** test/models/protocols.test.ts has one suite for each protocol, under its name. */
   onTestSuiteResult(suite: TestSuite): void {
     const { name, module } = suite;
-    if (!checks.test(module.moduleId) || !selectedProtocols.includes(name)) return;
+    if (!module.moduleId.endsWith('/models/protocols.test.ts')) return;
     if (suite.state() === 'skipped') return;
-    const results = [...(this.#results.get(name) ?? []), suite.ok()];
-    this.#results.set(name, results);
-    if (results.length < checkCount) return;
     const count = `${++this.#done}/${selectedProtocols.length}`.padStart(5);
-    console.log(`${count}  ${results.every(Boolean) ? 'ok    ' : 'FAILED'}  ${name}`);
+    const effort = verifiedProtocols.includes(name) ? 'verify' : 'quick ';
+    console.log(`${count}  ${suite.ok() ? 'ok    ' : 'FAILED'}  ${effort}  ${name}`);
   }
 
   onTestRunEnd(): void {
-    console.log(
-      '\nThis was the short suite. It samples each model, and may leave rare properties and faults unchecked. The full suite is npm run test:all.',
-    );
+    const quick = selectedProtocols.length - verifiedProtocols.length;
+    const lines = [
+      !knowsChanges && 'This is not a git checkout, so no protocol counts as changed.',
+      verifiedProtocols.length > 0 &&
+        `Changed, and checked by all of verify and the unit tests: ${verifiedProtocols.join(', ')}.`,
+      quick > 0 &&
+        `Unchanged, and given the quick check: ${quick} of ${selectedProtocols.length} protocols. That is a sample, and misses rare faults.`,
+      quick > 0 && 'To check them in full, as after a change of shared code: npm run verify',
+      'To run every test, those of the harness too: npm run test:all',
+    ];
+    console.log(`\n${lines.filter(Boolean).join('\n')}`);
   }
 }

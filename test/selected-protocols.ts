@@ -6,9 +6,16 @@ const models = new URL('../models/', import.meta.url);
 const all = readdirSync(models)
   .filter((name) => existsSync(new URL(`${name}/model.ts`, models)))
   .sort();
-const selected = process.env.ONLY?.split(',') ?? all;
-const unknown = selected.filter((name) => !all.includes(name));
-if (unknown.length > 0) throw new Error(`ONLY lists unknown protocols: ${unknown.join(', ')}`);
 
-export const selectedProtocols: readonly string[] = selected;
-export const unselectedProtocols = all.filter((name) => !selected.includes(name));
+/** The protocols that an environment variable lists, if it is set. */
+export function listedIn(variable: 'ONLY' | 'VERIFY'): readonly string[] | undefined {
+  const listed = process.env[variable]?.split(',').filter((name) => name !== '');
+  const unknown = listed?.filter((name) => !all.includes(name)) ?? [];
+  if (unknown.length > 0)
+    throw new Error(`${variable} lists unknown protocols: ${unknown.join(', ')}`);
+  return listed;
+}
+
+export const selectedProtocols: readonly string[] = listedIn('ONLY') ?? all;
+if (selectedProtocols.length === 0) throw new Error('ONLY lists no protocol');
+export const unselectedProtocols = all.filter((name) => !selectedProtocols.includes(name));

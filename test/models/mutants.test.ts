@@ -2,21 +2,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { typeErrors } from '../../harness/conformance/mutants/automatic/type-check.ts';
 import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
-import { strictly } from '../../harness/conformance/mutants/outdated.ts';
 import { applyPatches, loadCompiler } from '../../harness/conformance/mutants/patch.ts';
-import { mutateModel } from '../../harness/parts.ts';
 import { readText, root } from '../../scripts/repository.ts';
 import { isWhole } from '../effort.ts';
-import { expectNothingToReproduce, models } from './models.ts';
+import { models } from './models.ts';
 
 const read = (file: string) => readText(join(root, file));
-
-test.runIf(isWhole).each(models)('$name: every planted bug is noticed', async (model) => {
-  const result = strictly(await mutateModel(model, model.project));
-  expectNothingToReproduce('mutants', result, model.name);
-  expect(result.killed).toBe(result.total);
-  expect(result.total).toBe(model.mutants.length);
-});
 
 test.each(models)('$name: there are bugs to plant, and they fit the code', async ({ mutants }) => {
   expect(mutants.length).toBeGreaterThanOrEqual(5);

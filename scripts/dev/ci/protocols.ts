@@ -1,10 +1,12 @@
-/** Prints the protocols that .ci/run checks in full, as a value for `ONLY`. `BASE` names the branch or commit to compare with. */
-
+/**
+ * Prints two lines for .ci/run: the protocols to verify, and the sample for the other tests. `BASE`
+ * names the branch or commit to compare with.
+ */
 import { protocolNames, root } from '../../repository.ts';
-import { changesSince, chooseProtocols } from './choose-protocols.ts';
+import { changedFiles, forkPoint, recentPoint } from './changes.ts';
+import { chooseProtocols } from './choose-protocols.ts';
 
-const changes = changesSince(root, process.env.BASE || undefined);
-const { checked, left } = chooseProtocols(root, protocolNames(), changes);
-console.error(`Checked in full: ${checked.join(', ')}`);
-if (left.length > 0) console.error(`Changed, but left to npm run test:all: ${left.join(', ')}`);
-console.log(checked.join(','));
+const { BASE } = process.env;
+const changed = changedFiles(root, BASE ? forkPoint(root, BASE) : recentPoint(root));
+const { verified, sampled } = chooseProtocols(root, protocolNames(), changed);
+console.log(`${verified.join(',')}\n${sampled.join(',')}`);

@@ -161,7 +161,7 @@ const ways: Record<string, Way> = {
     },
   ],
   'the quick check': [
-    ['configs', 'soak.stress'],
+    notInReplay,
     async (model) => {
       const specs = {
         replay: await specOf(model),

@@ -8,7 +8,7 @@ import { tallySpec } from '../tally-spec.ts';
 
 const specs = { replay: tallySpec('replay'), refine: tallySpec('refine') };
 const model: Model = { ...soaked, replay: { ...soaked.replay, histories: 9 } };
-const { replay, refine, soak } = model;
+const { replay, refine } = model;
 const wrong = scenario('wrong')
   .from('a test')
   .play()
@@ -19,7 +19,6 @@ test.each<[string | undefined, object]>([
   ['scenarios', { scenarios: [wrong] }],
   ['histories', { replay: { ...replay, settled: () => 'never settled' } }],
   ['refine', { refine: { ...refine, faults: [] } }],
-  ['soak', { soak: { ...soak, bounds: { messagesPerOperation: 1 } } }],
 ])('the first failure is in the stage %s', (stage, fields) => {
   const { failure } = quickCheck({ ...model, ...fields }, specs, { explains: false });
   expect(failure?.stage).toBe(stage);

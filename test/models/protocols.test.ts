@@ -7,7 +7,7 @@ import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { afterAll, describe, expect } from 'vitest';
 import { strictly } from '../../harness/conformance/mutants/outdated.ts';
-import type { Part, PartResult } from '../../harness/conformance/result/verify-result.ts';
+import type { CheckingPart, PartResult } from '../../harness/conformance/result/verify-result.ts';
 import type { QuickModelResult } from '../../harness/quick-part.ts';
 import { partPool } from '../../scripts/verify/part-pool.ts';
 import { isNightly } from '../effort.ts';
@@ -40,28 +40,30 @@ async function quickCheck(protocol: string, seed: number): Promise<void> {
 
 async function verify(protocol: string): Promise<void> {
   // An unchanged checkout needs none of these.
-  const { partsOf, isViolation, resultOfParts, skippedMutants } = await import(
-    '../../harness/verify.ts'
-  );
+  const { partsOf, isViolation, resultOfParts } = await import('../../harness/verify.ts');
   const { locateModel } = await import('../../scripts/models/located-model.ts');
-  const { protocolLines } = await import('../../scripts/verify/protocol-report.ts');
-  const { reproduce } = await import('../../scripts/verify/reproduce.ts');
+  const { partLines, protocolLines } = await import('../../scripts/verify/protocol-report.ts');
+  const { reproduce, reproducePart } = await import('../../scripts/verify/reproduce.ts');
   const model = await locateModel(protocol);
-  const results = new Map<Part, PartResult>();
-  const run = async (part: Part) => {
-    const result = await pool.run({ protocol, part, options: {}, shrinkSeconds }, ignoreProgress);
-    results.set(part, result as PartResult);
+  const parts = partsOf({}, model) as readonly CheckingPart[];
+  const results = new Map<CheckingPart, PartResult>();
+  const run = async (part: CheckingPart) => {
+    const job = { protocol, part, options: {}, shrinkSeconds };
+    const result = (await pool.run(job, ignoreProgress)) as PartResult<CheckingPart>;
+    results.set(part, result);
+    if (isViolation(result))
+      expect.fail([...partLines(part, result), reproducePart(part, protocol, result)].join('\n'));
   };
-  await Promise.all(
-    partsOf({}, model)
-      .filter((part) => part !== 'mutants')
-      .map(run),
-  );
-  if ([...results.values()].some(isViolation)) results.set('mutants', skippedMutants(model));
-  else await run('mutants');
+  try {
+    await Promise.all(parts.filter((part) => part !== 'mutants').map(run));
+    await run('mutants');
+  } finally {
+    // The first violation ends the other parts.
+    for (const part of parts) pool.cancel(protocol, part);
+  }
   const result = resultOfParts(model, results);
   // `verify` only warns of a patch that no longer fits the code.
-  const mutants = result.verdict === 'ok' ? strictly(result.mutants) : result.mutants;
+  const mutants = strictly(result.mutants);
   const again = reproduce({ ...result, mutants });
   if (again !== undefined) expect.fail([...protocolLines(result, false), again].join('\n'));
   const { replay, refine } = result;

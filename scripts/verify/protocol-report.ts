@@ -96,6 +96,15 @@ function foldedLines([first, ...others]: readonly PartFailure[]): readonly strin
   return [...briefLines(first.failure), ...further.map((line) => colors.dim(cut(oneLine(line))))];
 }
 
+/** The brief report of a part's failures, or the whole part if it has none. */
+export function briefPartLines<P extends PartFailure['part']>(
+  part: P,
+  result: PartResult<P>,
+): readonly string[] {
+  const failures = failuresOf({ [part]: result });
+  return failures.length === 0 ? partLines(part, result) : foldedLines(failures);
+}
+
 /** Ends a command that runs one part: prints its result, the verdict and the command that repeats it. Returns the exit code. */
 export function printPart<P extends Exclude<PartFailure['part'], 'check'>>(
   part: P,
@@ -115,8 +124,7 @@ export function printPart<P extends Exclude<PartFailure['part'], 'check'>>(
   }
   const failures = details === true ? [] : failuresOf({ [part]: result });
   const verdict = bracket(result.verdict) + notCheckedNote(result);
-  for (const text of failures.length === 0 ? partLines(part, result) : foldedLines(failures))
-    print(text);
+  for (const text of (details === true ? partLines : briefPartLines)(part, result)) print(text);
   print(
     failures.length === 0 ? verdict : `${verdict}  ${duration(result.seconds)}  ${detailsHint}`,
   );

@@ -42,7 +42,7 @@ async function verify(protocol: string): Promise<void> {
   // An unchanged checkout needs none of these.
   const { partsOf, isViolation, resultOfParts } = await import('../../harness/verify.ts');
   const { locateModel } = await import('../../scripts/models/located-model.ts');
-  const { partLines, protocolLines } = await import('../../scripts/verify/protocol-report.ts');
+  const { briefPartLines, protocolLines } = await import('../../scripts/verify/protocol-report.ts');
   const { reproduce, reproducePart } = await import('../../scripts/verify/reproduce.ts');
   const model = await locateModel(protocol);
   const parts = partsOf({}, model) as readonly CheckingPart[];
@@ -52,7 +52,9 @@ async function verify(protocol: string): Promise<void> {
     const result = (await pool.run(job, ignoreProgress)) as PartResult<CheckingPart>;
     results.set(part, result);
     if (isViolation(result))
-      expect.fail([...partLines(part, result), reproducePart(part, protocol, result)].join('\n'));
+      expect.fail(
+        [...briefPartLines(part, result), reproducePart(part, protocol, result)].join('\n'),
+      );
   };
   try {
     await Promise.all(parts.filter((part) => part !== 'mutants').map(run));

@@ -6,7 +6,7 @@ import { readAddress } from './address.ts';
 import { clearChecks, showChecks, showError } from './checks.ts';
 import { all, fill, one } from './dom.ts';
 import type { Editor } from './editor.ts';
-import { type Progress, readProgress, storeProgress } from './lab-progress.ts';
+import { Progress } from './lab-progress.ts';
 
 const regressionsMax = 30;
 
@@ -17,16 +17,21 @@ export class Lab {
   readonly #editor: Editor;
   readonly #progress: Progress;
   #stage = 0;
+  /** The text in the editor. */
+  #shown = '';
 
   /** editor.js must be loaded. */
   constructor(data: ProtocolData) {
     this.#data = data;
     this.#files = data.stages?.map(({ file }) => file) ?? [];
-    this.#progress = readProgress(data.name);
+    this.#progress = new Progress(data.name);
     this.#editor = globalThis.lockstepEditor.create(one('.editor'), {
       onChange: (text) => {
-        this.#progress.drafts[this.#file] = text;
-        this.#store();
+        // An edit of an outdated text would discard the other tab's draft.
+        if (this.#followOtherTabs()) return;
+        this.#shown = text;
+        this.#progress.setDraft(this.#file, text);
+        this.#markStored();
       },
       onLine: () => {},
     });
@@ -36,6 +41,9 @@ export class Lab {
     addEventListener('keydown', ({ key, ctrlKey, metaKey }) => {
       if (key === 'Enter' && (ctrlKey || metaKey)) void this.#check();
     });
+    // A tab in the back-forward cache gets no storage events.
+    for (const type of ['storage', 'pageshow'])
+      addEventListener(type, () => this.#followOtherTabs());
     addEventListener('hashchange', () => {
       this.follow();
       one('.stages').scrollIntoView({ block: 'nearest' });
@@ -47,12 +55,12 @@ export class Lab {
   }
 
   get #text(): string {
-    return this.#progress.drafts[this.#file] ?? new Map(this.#data.texts).get(this.#file) ?? '';
+    return this.#progress.draft(this.#file) ?? new Map(this.#data.texts).get(this.#file) ?? '';
   }
 
   /** The first stage that has not been passed, or -1. */
   get #unsolved(): number {
-    return this.#files.findIndex((_, stage) => !this.#progress.passed.includes(stage));
+    return this.#files.findIndex((_, stage) => !this.#progress.results.passed.includes(stage));
   }
 
   follow(): void {
@@ -62,40 +70,56 @@ export class Lab {
     for (const [stage, task] of all('.task').entries()) task.hidden = stage !== this.#stage;
     for (const help of all('.help')) help.hidden = !this.#file.endsWith(help.dataset.for ?? '');
     one('#file').textContent = this.#file;
-    this.#editor.open(this.#file, this.#text, 1);
+    this.#open();
     clearChecks(one('#results'));
     fill(one('#passed'), undefined);
     this.#markStages();
     document.body.dataset.shows = location.hash;
   }
 
+  #open(): void {
+    this.#shown = this.#text;
+    this.#editor.open(this.#file, this.#shown, 1);
+  }
+
+  /** Returns whether another tab had changed the open draft. */
+  #followOtherTabs(): boolean {
+    this.#markStages();
+    if (this.#text === this.#shown) return false;
+    this.#open();
+    one('#stored').textContent = 'Changed in another tab';
+    return true;
+  }
+
   #markStages(): void {
     for (const [stage, link] of all('.stages a').entries()) {
       link.ariaCurrent = stage === this.#stage ? 'step' : null;
-      link.classList.toggle('solved', this.#progress.passed.includes(stage));
+      link.classList.toggle('solved', this.#progress.results.passed.includes(stage));
     }
   }
 
-  #store(): void {
-    const isStored = storeProgress(this.#data.name, this.#progress);
+  #markStored(): void {
+    const { isStored } = this.#progress;
     one('#stored').textContent = isStored ? 'Saved' : 'This browser cannot save your draft';
     this.#markStages();
   }
 
   #reset(): void {
     if (!confirm(`Discard your changes to ${this.#file}?`)) return;
-    const progress = this.#progress;
+    const { passed, regressions } = this.#progress.results;
     const isOther = (stage: number): boolean => this.#files[stage] !== this.#file;
-    delete progress.drafts[this.#file];
-    progress.passed = progress.passed.filter(isOther);
-    progress.regressions = progress.regressions.filter(({ stage }) => isOther(stage));
-    this.#store();
+    this.#progress.discardDraft(this.#file);
+    this.#progress.setResults({
+      passed: passed.filter(isOther),
+      regressions: regressions.filter(({ stage }) => isOther(stage)),
+    });
+    this.#markStored();
     this.follow();
   }
 
   /** The lab with the draft in it. Rejects on a syntax error in TypeScript. */
   async #drafted(): Promise<ProtocolData> {
-    const [data, file, text] = [this.#data, this.#file, this.#text];
+    const [data, file, text] = [this.#data, this.#file, this.#shown];
     if (isSpecification(file)) return { ...data, texts: [...new Map(data.texts).set(file, text)] };
     const compiled = await globalThis.lockstepEditor.transpile(file, text);
     return { ...data, modules: [...new Map(data.modules).set(file, compiled)] };
@@ -110,21 +134,20 @@ export class Lab {
     const checking = showChecks(results, data, {
       stage,
       seed: 1,
-      regressions: progress.regressions,
+      regressions: progress.results.regressions,
     });
     reveal();
     const failed = await checking;
     if (failed?.verdict === 'unknown') return;
-    progress.passed = [
-      ...progress.passed.filter((each) => each !== stage),
-      ...(failed ? [] : [stage]),
-    ];
+    const { passed, regressions } = progress.results;
+    progress.setResults({
+      passed: [...passed.filter((each) => each !== stage), ...(failed ? [] : [stage])],
+    });
     if (failed?.script && !isSpecification(this.#file) && failed.subject !== 'Regression runs')
-      progress.regressions = [{ ...failed.script, stage }, ...progress.regressions].slice(
-        0,
-        regressionsMax,
-      );
-    this.#store();
+      progress.setResults({
+        regressions: [{ ...failed.script, stage }, ...regressions].slice(0, regressionsMax),
+      });
+    this.#markStored();
     if (!failed) this.#congratulate();
     reveal();
   }

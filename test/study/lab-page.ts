@@ -67,4 +67,60 @@ export function testLabPage(site: Site): void {
     await write(page, solutionOf(lab, 4));
     expect(await check(page)).toBe('ok');
   });
+
+  const type = async (tab: Page, text: string): Promise<void> => {
+    await tab.bringToFront();
+    await tab.focus('.cm-content');
+    await tab.keyboard.type(text);
+  };
+  const shows = (tab: Page, text: string) =>
+    tab.waitForFunction(
+      (wanted) => document.querySelector('.cm-content')?.textContent?.includes(wanted),
+      { polling: 20 },
+      text,
+    );
+
+  test('opens a draft as version 0.3.0 stored it, until it is discarded', async () => {
+    await follow(page, '#stage=1');
+    const drafts = { [await textOf(page, '#file')]: '// stored' };
+    await page.evaluate(
+      (record) => {
+        localStorage.clear();
+        localStorage.setItem('lockstep lab-commit', record);
+      },
+      JSON.stringify({ drafts, passed: [0], regressions: [] }),
+    );
+    await reload(page);
+    expect(await textOf(page, '.cm-content')).toBe('// stored');
+    expect(await textsOf(page, '.stages .solved b')).toEqual(['1']);
+    await type(page, '1');
+    page.once('dialog', (dialog) => dialog.accept());
+    await page.click('#reset');
+    expect(await textOf(page, '.cm-content')).not.toContain('// stored');
+  });
+
+  test('loses no draft to a second tab, in another file or in the same', async () => {
+    const other = await site.open('lab-commit.html#stage=5');
+    await type(page, 'first');
+    await type(other, 'second');
+    await reload(page);
+    expect(await textOf(page, '.cm-content')).toContain('first');
+    await follow(page, '#stage=5');
+    await type(page, 'third');
+    await shows(other, 'thirdsecond');
+    await type(other, 'fourth');
+    await other.close();
+    await reload(page);
+    expect(await textOf(page, '.cm-content')).toContain('fourththirdsecond');
+  });
+
+  test('does not overwrite a draft of which it was not notified', async () => {
+    await page.evaluate(() => {
+      for (const key of Object.keys(localStorage))
+        if (localStorage[key].startsWith('fourth')) localStorage[key] = 'newer';
+    });
+    await type(page, 'x');
+    expect(await textOf(page, '.cm-content')).toBe('newer');
+    expect(await textOf(page, '#stored')).toBe('Changed in another tab');
+  });
 }

@@ -1,5 +1,5 @@
 /**
- * The package as a stranger gets it: installed with plain npm in an empty folder, from a tarball and from git. The verbs,
+ * The package as a stranger gets it: installed with plain npm in an empty folder, from a tarball. The verbs,
  * the library and its types work there, and what `lockstep new` writes is compiled, run and broken.
  */
 import {
@@ -17,14 +17,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { protocolNames, root } from '../scripts/repository.ts';
 import { isWhole } from './effort.ts';
 import { availableTlc } from './models/available-tlc.ts';
-import { installBothWays, run, succeed } from './package/install.ts';
+import { installTarballs, run, succeed } from './package/install.ts';
 
 const tlc = isWhole ? await availableTlc() : undefined;
 let home = '';
 // npm takes as long as the registry does, and a whole verification as long as the machine is busy.
 const milliseconds = 1_800_000;
 beforeAll(() => {
-  home = installBothWays();
+  home = installTarballs();
 }, milliseconds);
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
@@ -42,8 +42,8 @@ function contents(folder: string): readonly string[] {
   });
 }
 
-describe.runIf(isWhole).each(['tarball', 'git'])('installed from %s', (way) => {
-  const folder = () => join(home, way);
+describe.runIf(isWhole)('installed from a tarball', () => {
+  const folder = () => join(home, 'tarball');
   const lockstep = (...words: string[]) => run(folder(), 'npx', 'lockstep', ...words);
 
   test('no package that it brings runs code when it is installed', () => {
@@ -75,12 +75,10 @@ describe.runIf(isWhole).each(['tarball', 'git'])('installed from %s', (way) => {
       expect(lockstep('replay', 'two-phase-commit', '--histories', '5').status).toBe(3);
       const one = ['two-phase-commit', '--config', 'MCTCommit.cfg'];
       expect(lockstep('check', ...one).stdout).toMatch(/^\[ok\] MCTCommit\.cfg +69 distinct/);
-      if (way === 'tarball') {
-        const { status, stdout } = lockstep('verify', 'two-phase-commit');
-        expect(stdout).toContain('out/latest/report.html');
-        expect(status).toBe(0);
-        expect(readdirSync(join(folder(), 'out/latest'))).toContain('verify.json');
-      }
+      const { status, stdout } = lockstep('verify', 'two-phase-commit');
+      expect(stdout).toContain('out/latest/report.html');
+      expect(status).toBe(0);
+      expect(readdirSync(join(folder(), 'out/latest'))).toContain('verify.json');
       expect(contents(modules)).toEqual(before);
     },
     milliseconds,

@@ -12,10 +12,12 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4, 5, 6]
     runs-on: ubuntu-24.04
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
+        with: { persist-credentials: false }
       - uses: actions/setup-node@v5
-        with: { node-version: 24, cache: npm }
+        with: { node-version: 24, check-latest: true, cache: npm }
       - run: npm ci
       - name: Install the servers and clients that the tests start
         run: |
@@ -23,7 +25,15 @@ jobs:
           sudo apt-get install --yes --no-install-recommends postgresql etcd-server redis-server bind9-dnsutils
       - name: Download TLC, without which its tests are skipped
         run: node bin/lockstep.js tlc two-phase-commit --config MCTCommit.cfg
-      - run: npm run test:all -- --shard=${{ matrix.shard }}/6
+      - name: Run the tests, among them the installations with the newest npm and pnpm
+        run: >-
+          npm run test:all -- --shard=${{ matrix.shard }}/6
+          --reporter=default --reporter=junit --outputFile.junit=out/suite.xml
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: suite-${{ matrix.shard }}
+          path: out
 
   new-seed:
     strategy:
@@ -31,13 +41,15 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4]
     runs-on: ubuntu-latest
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
+        with: { persist-credentials: false }
       - uses: actions/setup-node@v5
         with: { node-version: 24, cache: npm }
       - run: npm ci
       - run: npm run verify -- --shard ${{ matrix.shard }}/4 --seed ${{ github.run_number }}
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: verify-${{ matrix.shard }}

@@ -36,8 +36,8 @@ export function succeed(cwd: string, file: string, ...words: readonly string[]):
   return stdout;
 }
 
-/** A folder with the folders `tarball` and `git`, in each of which the package was installed that way, and `light` with `lockstep-concurrent`. */
-export function installBothWays(): string {
+/** A new folder that has a git repository of these files in `source`. */
+export function copyRepository(): string {
   const home = mkdtempSync(join(tmpdir(), 'lockstep-package-'));
   const source = join(home, 'source');
   for (const path of readTree().keys()) cpSync(join(root, path), join(source, path));
@@ -46,19 +46,20 @@ export function installBothWays(): string {
   git('init', '--quiet');
   git('add', '--all');
   git('commit', '--quiet', '--message', 'All');
-  // Only now: git would take the link for a file.
+  return home;
+}
+
+/** A folder with the package installed in `tarball`, and `lockstep-concurrent` in `light`. */
+export function installTarballs(): string {
+  const home = copyRepository();
+  const source = join(home, 'source');
   symlinkSync(join(root, 'node_modules'), join(source, 'node_modules'));
   succeed(source, 'npm', 'run', 'build');
   succeed(source, 'npm', 'pack', '.', './out/lockstep-concurrent', '--pack-destination', home);
   const { version } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'));
-  const from = {
-    tarball: join(home, `lockstep-${version}.tgz`),
-    light: join(home, `lockstep-concurrent-${version}.tgz`),
-    git: `git+file://${source}`,
-  };
-  for (const [way, address] of Object.entries(from)) {
+  for (const [way, name] of Object.entries({ tarball: 'lockstep', light: 'lockstep-concurrent' })) {
     mkdirSync(join(home, way));
-    succeed(join(home, way), 'npm', 'install', address);
+    succeed(join(home, way), 'npm', 'install', join(home, `${name}-${version}.tgz`));
   }
   return home;
 }

@@ -1,7 +1,10 @@
 /** `lockstep judge`: reads a recorded history, and prints its verdict or converts it to another format. */
+
 import { exitCodeOf } from './command/exit-codes.ts';
 import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts';
 import { bracket, command, plain, print, printJson } from './command/output.ts';
+import { violationPage } from './command/output-kinds.ts';
+import { refuseForeign } from './command/owned-path.ts';
 import { checkHistory, type JudgeOptions } from './judge/check-history.ts';
 import { convertHistory } from './judge/convert-history.ts';
 import { flagsOf, withGaps } from './judge/history-report.ts';
@@ -10,6 +13,7 @@ import { estimatedBytes, gapsIn, historyPaths, openHistory } from './judge/histo
 /** Returns the exit code. */
 export async function judge(words: readonly string[], options: JudgeOptions): Promise<number> {
   const paths = historyPaths(words);
+  if (options.html !== undefined) refuseForeign(options.html, violationPage);
   if (needsMemoryGuard(estimatedBytes(paths))) {
     const flags = flagsOf(options, Object.keys(options) as (keyof JudgeOptions)[]);
     return runWithMemoryGuard(['judge', ...flags, '--', ...words]);

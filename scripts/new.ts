@@ -2,12 +2,15 @@
  * `lockstep new`: writes a small working protocol to start from, a lab, or with `--copy` a bundled one. In a checkout the new
  * protocol is laid out like the others; elsewhere it is one folder. An existing file is never overwritten.
  */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+
+import { existsSync, mkdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { communityLibrary, nativeModules, proofLibrary } from '../harness/tla/api.ts';
 import { CommandError } from './command/command-error.ts';
+import { nothing } from './command/evidence.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, print, printJson } from './command/output.ts';
+import { writeOwned } from './command/owned-path.ts';
 import { codeText } from './new/code-text.ts';
 import { filesToCopy } from './new/copy-protocol.ts';
 import { filesOfLab, labCommands, labFolder, labNames } from './new/lab-files.ts';
@@ -117,9 +120,10 @@ function write(top: string, files: Files): void {
   try {
     for (const [file, text] of Object.entries(files)) {
       mkdirSync(dirname(join(top, file)), { recursive: true });
-      writeFileSync(join(top, file), text, { flag: 'wx' });
+      writeOwned(join(top, file), text, nothing);
     }
   } catch (error) {
+    if (error instanceof CommandError) throw error;
     throw new CommandError(exitCodes.system, `cannot write: ${(error as Error).message}`);
   }
 }

@@ -2,6 +2,7 @@
  * `npm run readme` regenerates the manual's tables from the help, the doc comments and the models. The two files of results
  * need a `verify` of all protocols (out/latest/verify.json), and are left as they are without one.
  */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -9,6 +10,7 @@ import type { Model, VerifyResult } from '../harness/conformance/api.ts';
 import { textOf } from '../harness/files.ts';
 import { exitCodes, verdictOf } from './command/exit-codes.ts';
 import { print, printJson } from './command/output.ts';
+import { editFile } from './command/owned-path.ts';
 import { loadModel } from './models/load-model.ts';
 import { commandList, optionTables } from './readme/command-tables.ts';
 import {
@@ -27,7 +29,7 @@ import {
   withTable,
 } from './readme/tables.ts';
 import { readJson } from './replay/failure-file.ts';
-import { outFolder, protocolNames, readText, writeText } from './repository.ts';
+import { outFolder, protocolNames, readText } from './repository.ts';
 
 export interface ReadmeOptions {
   /** Writes nothing; the exit code says whether the files are up to date. */
@@ -56,9 +58,12 @@ export async function readme(program: Command, { check, json }: ReadmeOptions): 
     'docs/data/guarantees.csv': guaranteesFile(models),
     ...resultFiles(models),
     'docs/data/anomalies.csv': anomaliesFile(),
-  }).map(([file, text]) => ({ file, text, isStale: text !== textOf(file) }));
+  }).map(([file, text]) => {
+    const before = textOf(file);
+    return { file, text, before, isStale: text !== before };
+  });
   const stale = pages.filter(({ isStale }) => isStale);
-  if (check !== true) for (const { file, text } of stale) writeText(file, text);
+  if (check !== true) for (const { file, before = '', text } of stale) editFile(file, before, text);
   const stateOf = (isStale: boolean): string =>
     !isStale ? 'up to date' : check === true ? 'out of date' : 'written';
   const files = pages.map(({ file, isStale }) => ({ file, state: stateOf(isStale) }));

@@ -23,11 +23,13 @@ import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
 import { bracket, command, count, plain, plural, print, printJson } from './command/output.ts';
+import { diagramFile, recordedTrace } from './command/output-kinds.ts';
+import { refuseForeign, writeOwned } from './command/owned-path.ts';
 import { progressUnless } from './command/progress.ts';
 import { locateModel } from './models/located-model.ts';
 import { parseRun, type StoredRun } from './replay/failure-file.ts';
 import { olderListLines, openList, saveUpgraded } from './replay/older-list.ts';
-import { readText, refuseMissingFolders, writeText } from './repository.ts';
+import { readText, refuseMissingFolders } from './repository.ts';
 import type { ShownRun } from './site.ts';
 import {
   briefLines,
@@ -72,6 +74,8 @@ export async function replay(name: string, options: ReplayCommandOptions): Promi
   refuseMissingFolders(options.record, options.diagram);
   if (options.diagram !== undefined && !/\.(svg|mmd|mermaid)$/.test(options.diagram))
     throw new CommandError(exitCodes.usage, `${options.diagram} is neither .svg nor .mmd`);
+  if (options.record !== undefined) refuseForeign(options.record, recordedTrace);
+  if (options.diagram !== undefined) refuseForeign(options.diagram, diagramFile);
   const stored = storedRunOf(options);
   if (options.record !== undefined) return record(name, options.record, stored, options);
   if (stored !== undefined) return replayList(name, stored, options);
@@ -215,7 +219,7 @@ function leftOutLines(left: readonly LeftOut[], total: number): readonly string[
 
 /** Writes SVG or Mermaid, depending on the file extension. */
 function draw(scene: Scene, file: string): void {
-  writeText(file, file.endsWith('.svg') ? spaceTime(scene).text : mermaid(scene));
+  writeOwned(file, file.endsWith('.svg') ? spaceTime(scene).text : mermaid(scene), diagramFile);
 }
 
 /** A trace of these events, or of the first random history of the seed. */
@@ -238,7 +242,7 @@ async function record(
   } = stored === undefined ? {} : await openList(located, stored);
   const hidden = hide === undefined ? [] : hide.split(',').map((variable) => variable.trim());
   const text = await recordTrace(model, { events: run?.events, seed, hidden });
-  writeText(file, text);
+  writeOwned(file, text, recordedTrace);
   const lines = text.trimEnd().split('\n').length - 1;
   if (json === true)
     printJson({ verdict: 'ok', exitCode: exitCodes.ok, file, events: lines, older });

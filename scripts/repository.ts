@@ -1,8 +1,8 @@
 /**
- * Paths in this repository (protocols, models, specifications, configurations), and reading and
- * writing files.
+ * Paths in this repository (protocols, models, specifications, configurations), and reading
+ * files.
  */
-import { appendFileSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readData, readSource, rootModuleOf } from '../harness/files.ts';
@@ -85,38 +85,5 @@ export function refuseMissingFolders(...files: readonly (string | undefined)[]):
     if (file === undefined || existsSync(dirname(file))) continue;
     const message = `cannot write ${shortPath(file)}: there is no folder ${shortPath(dirname(file))}`;
     throw new CommandError(exitCodes.system, message);
-  }
-}
-
-/** Throws CommandError when the file cannot be written. */
-export function writeText(path: string, text: string): void {
-  writePieces(path, [text]);
-}
-
-export function writeBytes(path: string, bytes: Uint8Array): void {
-  orUnwritable(path, () => writeFileSync(path, bytes));
-}
-
-/** Like `writeText`, for output that may exceed the maximum length of a string. */
-export function writePieces(path: string, pieces: Iterable<string>): void {
-  let waiting = '';
-  orUnwritable(path, () => writeFileSync(path, ''));
-  for (const piece of pieces) {
-    waiting += piece;
-    if (waiting.length < 1 << 20) continue;
-    orUnwritable(path, () => appendFileSync(path, waiting));
-    waiting = '';
-  }
-  orUnwritable(path, () => appendFileSync(path, waiting));
-}
-
-function orUnwritable<T>(path: string, write: () => T): T {
-  try {
-    return write();
-  } catch (error) {
-    throw new CommandError(
-      exitCodes.system,
-      `cannot write ${shortPath(path)}: ${(error as Error).message}`,
-    );
   }
 }

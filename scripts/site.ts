@@ -2,11 +2,12 @@
  * `lockstep study` (also `site`): writes the study site as static files, one page per protocol.
  * study/ has the content.
  */
+
 import { execFileSync, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import type { Failure } from '../harness/conformance/api.ts';
@@ -14,16 +15,19 @@ import { filesBelow, textOf } from '../harness/files.ts';
 import { keyLine } from '../study/data-script.ts';
 import { type ScriptJob, scriptFor, type WrittenPage, writePages } from '../study/site.ts';
 import { SiteError } from '../study/site-error.ts';
+import { isSiteFile } from '../study/site-files.ts';
 import { CommandError } from './command/command-error.ts';
+import type { Evidence } from './command/evidence.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, count, print, printJson } from './command/output.ts';
+import { refuseForeign, removeOwned, writeOwned } from './command/owned-path.ts';
 import { type ProgressLine, progressUnless } from './command/progress.ts';
 import { allModels, type LocatedModel, locateModel, modelFile } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
 import { labFolder, labNames } from './new/lab-files.ts';
 import { guarantees } from './readme/guarantees.ts';
 import { inBookOrder } from './readme/tables.ts';
-import { readText, root, shortPath, writeText } from './repository.ts';
+import { readText, root, shortPath } from './repository.ts';
 import { partPool } from './verify/part-pool.ts';
 
 export interface SiteOptions {
@@ -107,7 +111,9 @@ async function writeAllPages(
   folder: string,
   namesLab = false,
 ): Promise<readonly Page[]> {
+  refuseForeign(join(folder, 'index.html'), siteFile);
   const shared = sharedFiles();
+  for (const file of shared.keys()) refuseForeign(join(folder, file), siteFile);
   for (const [file, text] of shared) writeInto(folder, file, text);
   // The page's script has the engine and the simulator. A checkout has the rest as sources.
   const builders = filesBelow(join(root, 'study', 'collect'), '.ts').map(textOf);
@@ -125,7 +131,7 @@ async function writeAllPages(
   });
   for (const { file, key } of pages.flatMap(({ scripts }) => scripts)) {
     const path = join(folder, file);
-    if (textOf(path)?.startsWith(keyLine(key)) === false) rmSync(path);
+    if (textOf(path)?.startsWith(keyLine(key)) === false) removeOwned(path, siteFile);
   }
   return pages;
 }
@@ -146,9 +152,7 @@ async function writeScripts(
     const job = { protocol: model.word, part: 'study', options: {}, alone: { script } } as const;
     const text =
       pages.length === 1 ? await studyScript(model, script) : await pool.run(job, () => {});
-    // An open page may load the script at any moment.
-    writeInto(folder, `${script.file}.part`, text as string);
-    renameSync(join(folder, `${script.file}.part`), join(folder, script.file));
+    writeInto(folder, script.file, text as string);
     line.update({ done: ++done, total: jobs.length, unit: 'scripts', detail: model.name });
   };
   try {
@@ -175,6 +179,11 @@ async function refused<T>(collecting: () => Promise<T>): Promise<T> {
   }
 }
 
+const siteFile: Evidence = {
+  what: 'a file of the study site',
+  holds: (path) => isSiteFile(basename(path), textOf(path) ?? ''),
+};
+
 function writeInto(folder: string, file: string, text: string): void {
   try {
     mkdirSync(folder, { recursive: true });
@@ -182,7 +191,8 @@ function writeInto(folder: string, file: string, text: string): void {
     const why = (error as Error).message;
     throw new CommandError(exitCodes.system, `cannot write into ${shortPath(folder)}: ${why}`);
   }
-  writeText(join(folder, file), text);
+  // An open page may load the file at any moment.
+  writeOwned(join(folder, file), text, siteFile, { isAtomic: true });
 }
 
 /**

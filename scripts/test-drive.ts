@@ -2,7 +2,7 @@
  * `lockstep test-drive`: runs a real cluster under load while injecting faults, and checks the
  * client history.
  */
-import { rmSync } from 'node:fs';
+
 import { join } from 'node:path';
 import { type Verdict, worst } from '../harness/conformance/api.ts';
 import type { NodeId } from '../impl/protocol.ts';
@@ -24,6 +24,7 @@ import { type LocatedModel, locateModel } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
 import { fileNameOf } from './replay/failure-file.ts';
 import { outFolder, root, shortPath } from './repository.ts';
+import { clearRounds } from './test-drive/drive-folder.ts';
 import { createNemesis, type Nemesis } from './test-drive/nemesis.ts';
 import { type Figures, figureRows, figuresOf } from './test-drive/report.ts';
 import { driveRound, type Round } from './test-drive/round.ts';
@@ -54,7 +55,7 @@ export async function testDrive(word: string, options: TestDriveOptions): Promis
   const cluster = new Cluster(model, { tickMillis, ...disks, keepsJournal, onEnd });
   const rounds: Round[] = [];
   const project = join(outFolder('test-drive'), fileNameOf(word));
-  rmSync(project, { recursive: true, force: true });
+  clearRounds(project);
   const drive = async (): Promise<void> => {
     const until = (): readonly [number, number] => {
       begin ??= performance.now();

@@ -3,6 +3,7 @@
  * results. Without Java or the jar it fails, because a comparison that did not run is not an
  * agreement.
  */
+
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
 import {
@@ -11,6 +12,7 @@ import {
   isAsExpected,
   withExpectation,
 } from '../harness/conformance/api.ts';
+import { refuseOutputsOfTlc } from './check/check-flags.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOfCheck, exitCodes, verdictOf } from './command/exit-codes.ts';
 import {
@@ -79,6 +81,7 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
   const { flags = [] } = options;
   const named = flags.find(({ name }) => name === '-config')?.value ?? options.config;
   const targets = await findTargets(argument, { ...options, config: named });
+  if (options.dryRun !== true) refuseOutputsOfTlc(flags);
   const modules = librariesOf(options.library);
   const java = findJava(options);
   const jar = await findJar({ jar: options.jar, download: downloadFile });

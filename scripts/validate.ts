@@ -1,10 +1,8 @@
 /** `lockstep validate`: checks that a trace, or the logs of a service, is a behaviour of a specification. */
-import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+
 import type { OnProgress } from '../harness/conformance/api.ts';
 import { ScratchFile } from '../harness/files.ts';
 import {
-  type Emitted,
   emitTrace,
   type OpenedTrace,
   TraceError,
@@ -28,7 +26,8 @@ import {
 import { progressUnless } from './command/progress.ts';
 import { memory } from './engine/memory.ts';
 import { estimatedBytes } from './judge/history-source.ts';
-import { shortPath, writeText } from './repository.ts';
+import { shortPath } from './repository.ts';
+import { writeEmitted } from './validate/emitted-files.ts';
 import { type AsRecorded, inItsRevision } from './validate/older-trace.ts';
 import { findSpec } from './validate/spec-source.ts';
 import {
@@ -76,10 +75,11 @@ export async function validate(
   const check = async (opened: OpenedTrace, asRecorded: AsRecorded): Promise<Validated> => {
     const { spec, config } = await source.load(opened.header);
     const { trace, remarks, skipped, reading } = opened.read(asRecorded(spec));
-    const emitted =
-      options.emit === undefined
-        ? {}
-        : { emitted: writeEmitted(emitTrace(spec.specification, trace, config), options.emit) };
+    const emit = (folder: string): string =>
+      writeEmitted(emitTrace(spec.specification, trace, config), folder, [
+        ...spec.specification.texts.keys(),
+      ]);
+    const emitted = options.emit === undefined ? {} : { emitted: emit(options.emit) };
     const checked = validateTrace(spec, trace, {
       onProgress: watchingMemory(line.update),
       seconds: secondsLeft(),
@@ -150,16 +150,6 @@ function watchingMemory(onProgress: OnProgress): OnProgress {
 
 function asUsage(error: unknown): never {
   throw error instanceof TraceError ? new CommandError(exitCodes.usage, error.message) : error;
-}
-
-/**
- * Writes the trace specification and the modules it extends into a folder. Returns the path of the
- * module.
- */
-function writeEmitted({ module, files }: Emitted, folder: string): string {
-  mkdirSync(folder, { recursive: true });
-  for (const [name, text] of files) writeText(join(folder, name), text);
-  return shortPath(join(folder, `${module}.tla`));
 }
 
 function printResult(result: Validated, again: string): void {

@@ -3,6 +3,9 @@
  * they have no effect. A flag that requests the default behaviour (`-modelcheck`, `-difftrace`) is
  * accepted silently.
  */
+
+import { behaviour, counterexample, printedValues, stateGraph } from '../command/output-kinds.ts';
+import { refuseForeign } from '../command/owned-path.ts';
 import { type FlagName, type Read, type TypedFlag, wordsOf } from '../tlc/tlc-flags.ts';
 
 /** A file in TLC's format. */
@@ -83,6 +86,19 @@ function extraOf({ name, format = '', value = '' }: TypedFlag): Part | undefined
     default:
       return undefined;
   }
+}
+
+/** Throws CommandError if a file that TLC's flags name must not be replaced. */
+export function refuseTlcOutputs({ files = [], userFile, behaviours }: Part): void {
+  for (const { kind, file } of files)
+    refuseForeign(file, kind === 'trace' ? counterexample : stateGraph);
+  if (userFile !== undefined) refuseForeign(userFile, printedValues);
+  if (behaviours !== undefined) refuseForeign(`${behaviours}_0_0`, behaviour);
+}
+
+/** The same before TLC itself runs. Only later releases have -dumpTrace, and with other formats. */
+export function refuseOutputsOfTlc(flags: readonly TypedFlag[]): void {
+  for (const flag of flags) if (flag.name !== '-dumpTrace') refuseTlcOutputs(extraOf(flag) ?? {});
 }
 
 /** Converts TLC's flags to arguments of `check`, and to extras where no option exists. */

@@ -1,5 +1,6 @@
 /** The files that `lockstep check` writes beside its result: traces, graphs and states, in our formats and in TLC's. */
-import { appendFileSync, rmSync } from 'node:fs';
+
+import { appendFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import {
   behaviourModule,
@@ -14,10 +15,12 @@ import {
 } from '../../harness/tla/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { behaviour, counterexample, printedValues, stateGraph } from '../command/output-kinds.ts';
+import { refuseForeign, removeOwned, writeOwned } from '../command/owned-path.ts';
 import { before, tooLate } from '../engine/deadline.ts';
 import type { EngineRun } from '../engine/engine.ts';
-import { refuseMissingFolders, writePieces, writeText } from '../repository.ts';
-import type { TlcFile } from './check-flags.ts';
+import { refuseMissingFolders } from '../repository.ts';
+import { refuseTlcOutputs, type TlcFile } from './check-flags.ts';
 import type { CheckOptions } from './check-options.ts';
 
 type Finished = Extract<EngineRun, { specification: Specification }>;
@@ -54,7 +57,7 @@ function dumpOurTrace(
   { dumpTrace }: CheckOptions,
 ): readonly string[] {
   if (dumpTrace !== undefined && outcome.trace.length > 0)
-    writeText(dumpTrace, writeTrace(dumpTrace, specification, outcome));
+    writeOwned(dumpTrace, writeTrace(dumpTrace, specification, outcome), counterexample);
   return [];
 }
 
@@ -67,14 +70,14 @@ function dumpOurGraph(
   const kind = dumpGraph.endsWith('.dot') ? 'dot' : 'jsonl';
   const graph = isStopped ? tooLate : before(seconds, () => writeGraph(specification, kind));
   if (graph === tooLate) return [unwritten('graph', dumpGraph)];
-  writeText(dumpGraph, graph);
+  writeOwned(dumpGraph, graph, stateGraph);
   return [];
 }
 
 function writeTlcFile(run: Finished, file: TlcFile, options: CheckOptions): readonly string[] {
   const { specification, outcome, isStopped } = run;
   if (file.kind === 'trace') {
-    if (outcome.trace.length > 0) writeText(file.file, traceText(run, file));
+    if (outcome.trace.length > 0) writeOwned(file.file, traceText(run, file), counterexample);
     return [];
   }
   const { seconds, states, depth, dfs } = options;
@@ -87,9 +90,10 @@ function writeTlcFile(run: Finished, file: TlcFile, options: CheckOptions): read
     file.kind === 'states'
       ? stateList(specification, limits)
       : dotGraph(specification, file, limits);
-  const written = isStopped ? tooLate : before(seconds, () => writePieces(file.file, pieces));
+  const write = (): void => writeOwned(file.file, pieces, stateGraph);
+  const written = isStopped ? tooLate : before(seconds, write);
   if (written !== tooLate) return [];
-  rmSync(file.file, { force: true });
+  removeOwned(file.file, stateGraph);
   return [unwritten(file.kind === 'states' ? 'list of states' : 'graph', file.file)];
 }
 
@@ -102,7 +106,7 @@ const traceFormats = ['json', 'tla', 'dot'];
 
 /**
  * Validates the outputs before the search, which may take hours. Throws CommandError for an
- * unsupported format or a missing folder.
+ * unsupported format, a missing folder, or a file that must not be replaced.
  */
 export function refuseOutputs({ tlc, dumpTrace, dumpGraph }: CheckOptions): void {
   const files = [dumpTrace, dumpGraph, tlc?.userFile, tlc?.behaviours];
@@ -115,6 +119,9 @@ export function refuseOutputs({ tlc, dumpTrace, dumpGraph }: CheckOptions): void
       `Formats: ${traceFormats.join(', ')}`,
     );
   }
+  if (dumpTrace !== undefined) refuseForeign(dumpTrace, counterexample);
+  if (dumpGraph !== undefined) refuseForeign(dumpGraph, stateGraph);
+  if (tlc !== undefined) refuseTlcOutputs(tlc);
 }
 
 function traceText(
@@ -133,12 +140,12 @@ export function behaviourWriter(
   let number = 0;
   return (spec, states) => {
     const file = `${prefix}_0_${number++}`;
-    writeText(file, behaviourModule(spec, file, states));
+    writeOwned(file, behaviourModule(spec, file, states), behaviour);
   };
 }
 
 /** Lines for the file of -userFile. */
 export function lineWriter(file: string): (line: string) => void {
-  writeText(file, '');
+  writeOwned(file, '', printedValues);
   return (line) => appendFileSync(file, `${line}\n`);
 }

@@ -3,6 +3,7 @@
  * differ or are missing. Only numbers are written. The user decides which violations are expected,
  * so a violation is never recorded automatically.
  */
+
 import type { ts } from 'ts-morph';
 import {
   type CheckResult,
@@ -12,9 +13,9 @@ import {
 } from '../../harness/conformance/api.ts';
 import { locateConfig, textOf } from '../../harness/files.ts';
 import { withStatedLength } from '../../harness/stated-configs.ts';
+import { editFile } from '../command/owned-path.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { recorderOf } from '../models/recorded-file.ts';
-import { writeText } from '../repository.ts';
 
 /** Returns the configurations whose counts were updated. */
 export async function updateExpected(
@@ -35,7 +36,7 @@ export async function updateExpected(
       for (const { start, end, text: numbers } of edits)
         text = text.slice(0, start) + numbers + text.slice(end);
     }
-    if (text !== before) writeText(pathOf(file), text);
+    if (text !== before) editFile(pathOf(file), before, text);
   }
   const rest = wrong.filter(({ config }) => !updated.includes(config));
   return model.recorded === undefined ? updated : [...updated, ...record(model, rest)];
@@ -47,7 +48,7 @@ function updateComment(specs: string, result: CheckResult): readonly string[] {
   const [before = '', { states }] = [textOf(path), countsOf(result)];
   const text = states === undefined ? before : withStatedLength(before, states);
   if (text === before) return [];
-  writeText(path, text);
+  editFile(path, before, text);
   return [result.config];
 }
 

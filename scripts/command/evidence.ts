@@ -6,7 +6,7 @@
 import { lstatSync, mkdtempSync, readdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
-import { readBytes, readStart } from '../../harness/files.ts';
+import { readBytes, readSource, readStart } from '../../harness/files.ts';
 
 export interface Evidence {
   /** What the path must be. It completes the message "... is not". */
@@ -31,6 +31,9 @@ export const temporary: Evidence = {
     [...temporaryFolders].some((folder) => (resolve(path) + sep).startsWith(folder + sep)),
 };
 
+/** For a file that is only ever created. */
+export const nothing: Evidence = { what: 'empty', holds: () => false };
+
 /** A file whose start shows that the command wrote it, so that a truncated one qualifies too. */
 export function fileStarting(what: string, start: RegExp | ((text: string) => boolean)): Evidence {
   const accepts = start instanceof RegExp ? (text: string) => start.test(text) : start;
@@ -41,7 +44,10 @@ export function fileStarting(what: string, start: RegExp | ((text: string) => bo
 export function fileWith(what: string, content: string | Uint8Array): Evidence {
   return {
     what,
-    holds: (path) => statSync(path).isFile() && Buffer.from(content).equals(readBytes(path, path)),
+    holds: (path) =>
+      typeof content === 'string'
+        ? readSource(path) === content
+        : Buffer.from(content).equals(readBytes(path, path)),
   };
 }
 

@@ -6,21 +6,23 @@ import { randomUUID } from 'node:crypto';
 import {
   accessSync,
   chmodSync,
+  chownSync,
   closeSync,
   constants,
   existsSync,
   fsyncSync,
   openSync,
+  readdirSync,
   realpathSync,
   renameSync,
   rmSync,
   statSync,
   writeSync,
 } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { shortPath } from '../repository.ts';
 import { CommandError } from './command-error.ts';
-import { type Evidence, isEmpty } from './evidence.ts';
+import { type Evidence, fileWith, isEmpty, nothing } from './evidence.ts';
 import { exitCodes } from './exit-codes.ts';
 
 /** Text may come in pieces, because an output can exceed the maximum length of a string. */
@@ -45,9 +47,29 @@ export function writeOwned(
   change(path, evidence, { content, ...options });
 }
 
+/** Changes a source file of the user's, unless it no longer has the content `before`. */
+export function editFile(path: string, before: string | Uint8Array, after: Content): void {
+  writeOwned(path, after, fileWith('as this command read it', before), { isAtomic: true });
+}
+
 /** Removes a file, or a folder with its content, if it exists. Throws CommandError. */
 export function removeOwned(path: string, evidence: Evidence): void {
   change(path, evidence, undefined);
+}
+
+/**
+ * Removes the entries of a folder whose names the command uses, or none of them, and the folder if
+ * nothing else is in it. `entry` gives the evidence for such a name. Throws CommandError.
+ */
+export function removeOwnedIn(folder: string, entry: (name: string) => Evidence | undefined): void {
+  const names = existsSync(folder) ? orRefused(folder, 'clear', () => readdirSync(folder)) : [];
+  const own = names.flatMap((name) => {
+    const evidence = entry(name);
+    return evidence === undefined ? [] : [{ path: join(folder, name), evidence }];
+  });
+  for (const { path, evidence } of own) refuseForeign(path, evidence, 'remove');
+  for (const { path, evidence } of own) removeOwned(path, evidence);
+  if (own.length === names.length) removeOwned(folder, nothing);
 }
 
 /**
@@ -109,6 +131,7 @@ function writeAtomically(path: string, { content, isDurable, mode }: Replacement
       if (isDurable) fsyncSync(file);
     });
     if (permissions !== undefined) chmodSync(draft, permissions);
+    if (old !== undefined && process.getuid?.() === 0) chownSync(draft, old.uid, old.gid);
     renameSync(draft, target);
   } finally {
     if (existsSync(draft)) rmSync(draft);

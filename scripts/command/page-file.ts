@@ -1,8 +1,11 @@
 /** Writes an HTML page, creating its folder if necessary. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+
+import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { violationPage } from './output-kinds.ts';
+import { writeOwned } from './owned-path.ts';
 
 export function writePage(path: string, page: string): void {
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, page);
+  writeOwned(path, page, violationPage);
 }

@@ -2,13 +2,16 @@
  * The folder of `fuzz --corpus`. Each process of a search leaves one file, named by the protocol or test, and a hash. A search
  * reads all files of its protocol and replaces them, so the folders of several machines merge by copying.
  */
+
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandError } from '../command/command-error.ts';
+import { fileStarting } from '../command/evidence.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { removeOwned, writeOwned } from '../command/owned-path.ts';
 import { fileNameOf, readJson } from '../replay/failure-file.ts';
-import { shortPath, writeText } from '../repository.ts';
+import { shortPath } from '../repository.ts';
 
 export interface CorpusFolder<Stored> {
   readonly corpora: readonly Stored[];
@@ -23,6 +26,7 @@ interface Content {
 }
 
 const format = 1;
+const corpusFile = fileStarting('a corpus', /"format":\s*1\b/);
 
 /** Creates the folder if it is missing. Throws CommandError if it cannot be used, or one of its files is not a corpus. */
 export function openCorpusFolder<Stored>(
@@ -41,15 +45,14 @@ export function openCorpusFolder<Stored>(
     const hash = createHash('sha256').update(text).digest('hex').slice(0, 12);
     const file = join(folder, `${prefix}${hash}.json`);
     // A job that is killed here must not leave half a file for the next one.
-    writeText(`${file}.new`, text);
-    renameSync(`${file}.new`, file);
+    writeOwned(file, text, corpusFile, { isAtomic: true });
     return file;
   };
   return {
     corpora: files.map((file) => read(file, content) as Stored),
     replace(corpora) {
       const written = corpora.map(write);
-      for (const file of files) if (!written.includes(file)) rmSync(file, { force: true });
+      for (const file of files) if (!written.includes(file)) removeOwned(file, corpusFile);
     },
   };
 }

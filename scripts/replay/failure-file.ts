@@ -2,8 +2,9 @@
  * Saves and reads failing event lists. The file is named by a hash of its content. It holds the
  * events rather than a seed, so it still replays after the random generators change.
  */
+
 import { createHash } from 'node:crypto';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import {
   type Failure,
@@ -14,8 +15,10 @@ import {
 } from '../../harness/conformance/api.ts';
 import { JsonError, parseJson } from '../../harness/json.ts';
 import { deepFreeze, type Event } from '../../harness/simulation/api.ts';
-import { CommandError, isRefusedBySystem } from '../command/command-error.ts';
+import { CommandError, commandErrorOf } from '../command/command-error.ts';
+import { fileWith } from '../command/evidence.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { writeOwned } from '../command/owned-path.ts';
 import { outFolder, readText } from '../repository.ts';
 import { eventProblem } from './event-shape.ts';
 
@@ -43,10 +46,10 @@ export function saveFailure(protocol: string, failure: Failure): string | undefi
   );
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, text);
+    writeOwned(file, text, fileWith('this event list', text), { isAtomic: true });
     return file;
   } catch (error) {
-    if (isRefusedBySystem(error)) return undefined;
+    if (commandErrorOf(error) !== undefined) return undefined;
     throw error;
   }
 }

@@ -1,4 +1,5 @@
 /** Brings a stored event list to the model's current revision: names are translated, and a run that no longer fits is migrated. */
+
 import { existsSync, statSync } from 'node:fs';
 import {
   callModel,
@@ -17,11 +18,13 @@ import {
 } from '../../harness/conformance/api.ts';
 import { applyAll, createWorld, type Event, ProgramError } from '../../harness/simulation/api.ts';
 import { CommandError } from '../command/command-error.ts';
+import type { Evidence } from '../command/evidence.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { plural } from '../command/output.ts';
+import { writeOwned } from '../command/owned-path.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { blamed } from '../models/model-error.ts';
-import { readText, writeText } from '../repository.ts';
+import { readText } from '../repository.ts';
 import { type StoredRun, textOfRun } from './failure-file.ts';
 import { type ListModel, modelForList } from './stored-workload.ts';
 
@@ -96,8 +99,12 @@ export function saveUpgraded(file: string, run: StoredRun, { recorded }: OlderLi
   const original = readText(file);
   if (existsSync(backup) && readText(backup) !== original)
     throw new CommandError(exitCodes.usage, `--upgrade would overwrite ${backup}`, 'Move it away.');
-  writeText(backup, original);
-  writeText(file, `${textOfRun(run)}\n`);
+  const saved: Evidence = {
+    what: 'the original list',
+    holds: (path) => readText(path) === original,
+  };
+  writeOwned(backup, original, saved, { isDurable: true });
+  writeOwned(file, `${textOfRun(run)}\n`, saved, { isAtomic: true });
   return backup;
 }
 

@@ -2,13 +2,16 @@
  * Checks every step of a real run against the specification, and saves the run as an event list
  * that can be replayed.
  */
+
 import { join } from 'node:path';
 import { provenanceOf } from '../../harness/conformance/api.ts';
 import { JournalError } from '../../impl/runtime/journal.ts';
+import { writeOwned } from '../command/owned-path.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { textOfRun } from '../replay/failure-file.ts';
-import { shortPath, writeText } from '../repository.ts';
+import { shortPath } from '../repository.ts';
 import { runRecorded } from '../verify/parts.ts';
+import { driveEvents } from './drive-folder.ts';
 import { eventsFromJournals, type JournalEvents } from './journal-events.ts';
 import type { Judgement } from './judge-round.ts';
 
@@ -24,7 +27,7 @@ export interface JudgedSteps extends Judgement {
 export async function judgeSteps(model: LocatedModel, folder: string): Promise<JudgedSteps> {
   const { events, steps, repeated, damage } = eventsOrDamage(model, folder);
   const file = join(folder, 'events.json');
-  writeText(file, `${textOfRun({ ...provenanceOf(model), events })}\n`);
+  writeOwned(file, `${textOfRun({ ...provenanceOf(model), events })}\n`, driveEvents);
   const counts = { steps, repeated, file: shortPath(file) };
   const { failure, unjudged } = await runRecorded(model, events);
   if (failure !== undefined) return { verdict: 'violation', words: failure.story, ...counts };

@@ -3,7 +3,8 @@
  * and then without, so that clients read the final state. One-shot protocols such as atomic commit
  * run many rounds, and a store runs one.
  */
-import { mkdirSync, rmSync } from 'node:fs';
+
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { toHistory, type Verdict, worst } from '../../harness/conformance/api.ts';
 import { formatNdjson } from '../../harness/consistency/api.ts';
@@ -11,7 +12,8 @@ import type { World } from '../../harness/simulation/api.ts';
 import { type Cluster, folderOf, type TimedOperation } from '../cluster/cluster.ts';
 import { startMonitor } from '../cluster/monitor.ts';
 import { recordsIn } from '../cluster/records.ts';
-import { writeText } from '../repository.ts';
+import { removeOwned, writeOwned } from '../command/owned-path.ts';
+import { driveDisks, driveHistory } from './drive-folder.ts';
 import { judgeRound, underFaults } from './judge-round.ts';
 import { type JudgedSteps, judgeSteps } from './judge-steps.ts';
 import { loadOn, pause } from './load.ts';
@@ -41,7 +43,6 @@ export async function driveRound(
   nemesis: Nemesis,
   { folder, until }: { readonly folder: string; readonly until: () => readonly [number, number] },
 ): Promise<Round> {
-  rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   await cluster.open(folder);
   // Wait until every node has taken its first step, as in the simulator's initial state.
@@ -88,7 +89,7 @@ async function judged(
     from: 2 * from,
     to: to === null ? null : 2 * to,
   }));
-  writeText(file, formatNdjson(toHistory(history), faults));
+  writeOwned(file, formatNdjson(toHistory(history), faults), driveHistory);
   const [ended] = nemesis.ended;
   const found =
     ended === undefined
@@ -102,7 +103,7 @@ async function judged(
   const steps = cluster.keepsJournal ? await judgeSteps(model, folder) : undefined;
   // The disks are useful only for debugging a failure.
   const isOk = found.verdict === 'ok' && (steps?.verdict ?? 'ok') === 'ok';
-  if (isOk) rmSync(join(folder, 'nodes'), { recursive: true, force: true });
+  if (isOk) removeOwned(join(folder, 'nodes'), driveDisks);
   if (steps === undefined) return seen;
   const { words = found.words } = steps;
   const verdict = worst([found.verdict, steps.verdict]);

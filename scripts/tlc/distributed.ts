@@ -3,10 +3,12 @@
  * check successors. The workers started here are local. Remote workers may join while the server
  * runs.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdir, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { temporary, temporaryFolder } from '../command/evidence.ts';
+import { removeOwned } from '../command/owned-path.ts';
 import { distributedOutcome } from './distributed-outcome.ts';
 import { refuseFailedStart } from './java.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
@@ -67,7 +69,7 @@ export function workerArguments(
 }
 
 export async function runDistributed(options: DistributedOptions): Promise<TlcResult> {
-  const folder = await mkdtemp(join(tmpdir(), 'lockstep-tlc-'));
+  const folder = temporaryFolder('tlc');
   const start = performance.now();
   const run = new DistributedRun(options, folder);
   try {
@@ -82,7 +84,7 @@ export async function runDistributed(options: DistributedOptions): Promise<TlcRe
       seconds: (performance.now() - start) / 1000,
     });
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    removeOwned(folder, temporary);
   }
 }
 

@@ -3,12 +3,15 @@
  * official release 1.7.4, downloaded once. Its SHA-256 is checked on every use, whatever its
  * origin, because TLC is the reference and its version must be known.
  */
+
 import { createHash } from 'node:crypto';
-import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { CommandError } from '../command/command-error.ts';
+import { fileWith } from '../command/evidence.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { writeOwned } from '../command/owned-path.ts';
 
 export const release = '1.7.4';
 /** The value that nixpkgs pins for this file. */
@@ -104,16 +107,12 @@ async function downloadJar(path: string, download: JarOptions['download']): Prom
   return { path, hash };
 }
 
-// Write to a temporary file and rename it, so that concurrent or interrupted commands leave no
-// partial jar.
+// The write is atomic, so that concurrent or interrupted commands leave no partial jar.
 async function save(path: string, bytes: Uint8Array): Promise<void> {
-  const partial = `${path}.${process.pid}.partial`;
   try {
     await mkdir(dirname(path), { recursive: true });
-    await writeFile(partial, bytes);
-    await rename(partial, path);
+    writeOwned(path, bytes, fileWith('the same jar', bytes), { isAtomic: true });
   } catch (error) {
-    await rm(partial, { force: true });
     const why = error instanceof Error ? error.message : String(error);
     throw new CommandError(exitCodes.unavailable, `tla2tools.jar cannot be saved: ${why}`);
   }

@@ -3,13 +3,14 @@
  * first violation is deterministic. Each run has a temporary folder for TLC's states and SANY's
  * modules.
  */
+
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { basename, delimiter, dirname, join } from 'node:path';
 import type { OnProgress } from '../../harness/conformance/api.ts';
 import { moduleFolders } from '../../harness/files.ts';
+import { temporary, temporaryFolder } from '../command/evidence.ts';
+import { removeOwned } from '../command/owned-path.ts';
 import { library } from '../repository.ts';
 import { refuseFailedStart } from './java.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
@@ -89,7 +90,7 @@ function librariesOf({
 }
 
 export async function runTlc(options: TlcOptions): Promise<TlcResult> {
-  const folder = await mkdtemp(join(tmpdir(), 'lockstep-tlc-'));
+  const folder = temporaryFolder('tlc');
   const start = performance.now();
   const messages: TlcMessage[] = [];
   const lines: string[] = [];
@@ -113,7 +114,7 @@ export async function runTlc(options: TlcOptions): Promise<TlcResult> {
       seconds: (performance.now() - start) / 1000,
     });
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    removeOwned(folder, temporary);
   }
 }
 

@@ -1,13 +1,16 @@
 /**
- * Source locations in a model, for results that have no line in the specification, such as mutants
- * and required minimums.
+ * Source locations for SARIF: paths from the repository's root, and places in a model for results
+ * that have no line in the specification, such as mutants and required minimums.
  */
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import type { PlaceInModel } from '../../harness/conformance/api.ts';
-import { filesIn } from '../../harness/files.ts';
+import { dirname, join, resolve } from 'node:path';
+import type { PlaceInModel, SourceOf } from '../../harness/conformance/api.ts';
+import { filesIn, pathFrom, textOf } from '../../harness/files.ts';
 import { modelFile } from '../models/located-model.ts';
 import { readText, root, shortPath } from '../repository.ts';
+
+const modelPath = (word: string): string =>
+  modelFile(word) ?? join(root, 'models', word, 'model.ts');
 
 /**
  * The first line that contains the text, in the model's file or else in one beside it. Falls
@@ -15,7 +18,7 @@ import { readText, root, shortPath } from '../repository.ts';
  * escaped quotes. `word` is the model's command-line argument.
  */
 export const placeInModel: PlaceInModel = (word, text) => {
-  const model = modelFile(word) ?? join(root, 'models', word, 'model.ts');
+  const model = modelPath(word);
   const begin = { file: shortPath(model), line: 1 };
   if (text === undefined || !existsSync(model)) return begin;
   const written = text.startsWith("'")
@@ -28,3 +31,33 @@ export const placeInModel: PlaceInModel = (word, text) => {
   }
   return begin;
 };
+
+/** The nearest folder with a `.git`, or else the working folder. */
+function repositoryRoot(): string {
+  for (let folder = process.cwd(); ; folder = dirname(folder)) {
+    if (existsSync(join(folder, '.git'))) return folder;
+    if (folder === dirname(folder)) return process.cwd();
+  }
+}
+
+/**
+ * Reads each file once. A file outside the repository keeps its absolute path. `named`: the
+ * command-line argument of each protocol, by name.
+ */
+export function sourcesInRepository(named: ReadonlyMap<string, string>): SourceOf {
+  const top = repositoryRoot();
+  const known = new Map<string, ReturnType<SourceOf>>();
+  return (name, file) => {
+    // The file of a mutant is relative to the model's folder, or to the folder that has `models/`.
+    const model = dirname(modelPath(named.get(name) ?? name));
+    const paths = ['.', model, join(model, '..', '..')].map((folder) => resolve(folder, file));
+    const path = paths.find(existsSync) ?? resolve(file);
+    const inside = pathFrom(top, path);
+    const source = known.get(path) ?? {
+      path: inside.startsWith('../') ? path : inside,
+      lines: textOf(path)?.split(/\r?\n/) ?? [],
+    };
+    known.set(path, source);
+    return source;
+  };
+}

@@ -1,8 +1,11 @@
 /** The links from `report.html` to each protocol's study page and, for a bundled protocol, to its sources. */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+
+import { existsSync, mkdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { markup, theme } from '../../harness/conformance/api.ts';
+import { nothing } from '../command/evidence.ts';
 import { command } from '../command/output.ts';
+import { writeOwned } from '../command/owned-path.ts';
 import { modelFile } from '../models/located-model.ts';
 import { root } from '../repository.ts';
 
@@ -31,7 +34,7 @@ export function linksOf(name: string, word: string, folder: string): Links {
     const text = markup`<!doctype html><html lang="en"><meta charset="utf-8"><meta http-equiv="refresh" content="3"><title>${name}</title><style>${theme}</style>
 <p style="margin:3rem">This page has not been built yet. It appears here after <code>${command('npx', 'lockstep', 'study', word)}</code>.</p></html>
 `;
-    writeFileSync(page, text.text);
+    writeOwned(page, text.text, nothing);
   }
   return { 'Study page': to(page), ...sources };
 }

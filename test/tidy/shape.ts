@@ -26,8 +26,12 @@ export function openings(tree: Tree): readonly Finding[] {
     .map(([path]) => ({ path, message: 'opens without a comment that says its idea' }));
 }
 
-/** Tools for developers read our own files; a jar is no text, and what is translated keeps its bytes. */
-const ownFiles = /^scripts\/(dev\/(bench|corpus|fuzz[a-z-]*)\/|(tlc\/jar|translate)\.ts$)/;
+/**
+ * Tools for developers read our own files; a jar is no text, what is translated keeps its bytes, and
+ * owned-path.ts opens files only to write them.
+ */
+const ownFiles =
+  /^scripts\/(dev\/(bench|corpus|fuzz[a-z-]*)\/|(tlc\/jar|translate|command\/owned-path)\.ts$)/;
 
 /**
  * Files that users name come in through harness/files.ts, which knows encodings and limits. What else reads bytes is named

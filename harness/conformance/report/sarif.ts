@@ -15,27 +15,57 @@ export type PlaceInModel = (protocol: string, text?: string) => Place;
 
 const inModel: PlaceInModel = (protocol) => ({ file: `models/${protocol}/model.ts`, line: 1 });
 
+/** The path to report for a file of a protocol, and its lines. */
+export type SourceOf = (
+  protocol: string,
+  file: string,
+) => { readonly path: string; readonly lines: readonly string[] };
+
+const unread: SourceOf = (_, path) => ({ path, lines: [] });
+
+/** Converts the places of one protocol. */
+interface Locator {
+  inModel(text?: string): Place;
+  location(place: Place): Location;
+}
+
 /**
- * Formats the findings of a verification as SARIF 2.1.0. Paths are relative to the folder in which `verify` ran.
+ * Formats the findings of a verification as SARIF 2.1.0.
  *
  * @param result The overall verdict, and the results of `verify` for each protocol.
  * @param version The tool version to record in the log.
  * @param placeOf Locates findings that have no line in the specification. Default: `models/<protocol>/model.ts`, line
  *   1.
+ * @param sourceOf Gives paths from the repository's root, as GitHub needs them. Default: the paths
+ *   in `result`.
  * @returns The content of the SARIF file.
  */
-export function sarif(result: VerifyResult, version: string, placeOf = inModel): string {
+export function sarif(
+  result: VerifyResult,
+  version: string,
+  placeOf = inModel,
+  sourceOf = unread,
+): string {
   const driver = {
     name: 'lockstep',
     version,
     rules: Object.entries(partTable).map(([id, { claim }]) => ({
       id,
       shortDescription: { text: claim },
+      fullDescription: { text: `${claim} A result means that the check did not confirm this.` },
+      help: {
+        text: `${claim} out/latest/report.html has the whole report of a result, and the command that repeats it.`,
+      },
     })),
   };
-  const results = result.protocols.flatMap((protocol) =>
-    findingsOf(protocol).map((finding) => resultOf(protocol.name, finding, placeOf)),
-  );
+  const results = result.protocols.flatMap((protocol) => {
+    const { name } = protocol;
+    const locator: Locator = {
+      inModel: (text) => placeOf(name, text),
+      location: (place) => locationOf(place, sourceOf(name, place.file)),
+    };
+    return findingsOf(protocol).map((finding) => resultOf(name, finding, locator));
+  });
   const log: Log = {
     $schema: schema,
     version: '2.1.0',
@@ -47,31 +77,37 @@ export function sarif(result: VerifyResult, version: string, placeOf = inModel):
 const schema =
   'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
-function resultOf(name: string, finding: PartFinding, placeOf: PlaceInModel): Result {
+function resultOf(name: string, finding: PartFinding, locator: Locator): Result {
   const { part, verdict, summary, report, at, flow = [], failure } = finding;
-  if (failure !== undefined && 'kind' in failure) return ofFailure(name, failure, placeOf);
+  if (failure !== undefined && 'kind' in failure) return ofFailure(name, failure, locator);
   return {
     ruleId: part,
     level: verdict === 'violation' || verdict === 'unknown' ? 'error' : 'warning',
     message: messageOf(`${name}: ${summary}`),
-    locations: [locationOf(typeof at === 'object' ? at : placeOf(name, at))],
-    ...flowOf(flow.map((step) => ({ text: step.text, places: step.at ? [step.at] : [] }))),
+    locations: [locator.location(typeof at === 'object' ? at : locator.inModel(at))],
+    ...flowOf(
+      flow.map((step) => ({ text: step.text, places: step.at ? [step.at] : [] })),
+      locator,
+    ),
     properties: { protocol: name, story: report },
   };
 }
 
 /** The rule does not depend on the search that found the run. */
-function ofFailure(name: string, failure: Failure, placeOf: PlaceInModel): Result {
+function ofFailure(name: string, failure: Failure, locator: Locator): Result {
   const { kind, summary, scene, guilty: blame, story: report, events } = failure;
-  const at = failure.at ?? (scene?.steps ?? []).flatMap(placesOf).at(-1) ?? placeOf(name);
+  const at = failure.at ?? (scene?.steps ?? []).flatMap(placesOf).at(-1) ?? locator.inModel();
   return {
     ruleId: kind === 'unrealised' ? 'refine' : 'replay',
     level: 'error',
     message: messageOf(
       blame === undefined ? summary : `${summary} (${blame.party}: ${blame.reason})`,
     ),
-    locations: [locationOf(at)],
-    ...flowOf((scene?.steps ?? []).map((step) => ({ text: textOf(step), places: placesOf(step) }))),
+    locations: [locator.location(at)],
+    ...flowOf(
+      (scene?.steps ?? []).map((step) => ({ text: textOf(step), places: placesOf(step) })),
+      locator,
+    ),
     properties: { protocol: name, story: report, events },
   };
 }
@@ -91,20 +127,29 @@ function placesOf({ tla, code }: SceneStep): readonly Place[] {
 /** A step without a source location borrows that of the previous step, or else of the next. */
 function flowOf(
   steps: readonly { readonly text: string; readonly places: readonly Place[] }[],
+  locator: Locator,
 ): Pick<Result, 'codeFlows'> {
   let last = steps.find(({ places }) => places.length > 0)?.places[0];
   if (last === undefined) return {};
   const locations = steps.flatMap(({ text, places }) => {
     const shown = places.length === 0 ? [last!] : places;
     last = shown.at(-1);
-    return shown.map((place) => ({ location: { ...locationOf(place), message: messageOf(text) } }));
+    return shown.map((place) => ({
+      location: { ...locator.location(place), message: messageOf(text) },
+    }));
   });
   return { codeFlows: [{ threadFlows: [{ locations }] }] };
 }
 
-function locationOf({ file, line, column }: Place): Location {
-  const region = { startLine: line, ...(column === undefined ? {} : { startColumn: column }) };
-  return { physicalLocation: { artifactLocation: { uri: uriOf(file) }, region } };
+/** GitHub requires both ends of a region. It runs to the end of the line. */
+function locationOf({ line, column = 1 }: Place, { path, lines }: ReturnType<SourceOf>): Location {
+  const text = lines[line - 1];
+  const end =
+    text === undefined
+      ? { endLine: line + 1, endColumn: 1 }
+      : { endLine: line, endColumn: Math.max(column, [...text].length + 1) };
+  const region = { startLine: line, startColumn: column, ...end };
+  return { physicalLocation: { artifactLocation: { uri: uriOf(path) }, region } };
 }
 
 /** A single brace would begin a placeholder (section 3.11.5). */

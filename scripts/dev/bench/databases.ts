@@ -1,11 +1,11 @@
 /** Starts a PostgreSQL or Redis server in a temporary folder, for the benchmark and the tests of `env.database`. */
+
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { system as postgres } from '../../../examples/systems/postgres.ts';
 import { system as redis } from '../../../examples/systems/redis.ts';
 import type { System } from '../../../harness/system.ts';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
+import { removeOwned } from '../../command/owned-path.ts';
 import { Deployment } from '../../test-drive/system/deployment.ts';
 
 export interface Database {
@@ -19,9 +19,9 @@ export function isInstalled(program: string): boolean {
 }
 
 async function start(system: System, urlOf: (port: number) => string): Promise<Database> {
-  const logs = mkdtempSync(join(tmpdir(), 'lockstep-database-'));
+  const logs = temporaryFolder('database');
   const deployment = new Deployment(system, logs, () => {});
-  const close = () => deployment.close().finally(() => rmSync(logs, { recursive: true }));
+  const close = () => deployment.close().finally(() => removeOwned(logs, temporary));
   await deployment.open().catch((error) => close().then(() => Promise.reject(error)));
   return { url: urlOf(deployment.site.port(system.nodes[0]!)), close };
 }

@@ -3,14 +3,14 @@
  * follower is down, that follower catches up by a snapshot, and all processes are killed with SIGKILL. Then the follower's disk
  * alone must give back every value. Throws where a value is wrong, a node stops by itself, or a phase does not end.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+
 import { setTimeout as pause } from 'node:timers/promises';
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Operation } from '../../../impl/raft/command.ts';
 import type { Node } from '../../../impl/raft/node/node-state.ts';
 import { Cluster } from '../../cluster/cluster.ts';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
+import { removeOwned } from '../../command/owned-path.ts';
 import { locateModel } from '../../models/located-model.ts';
 
 export interface Phase {
@@ -33,7 +33,7 @@ export async function exerciseLargeStore(
   megabytes: number,
   tickMillis: number,
 ): Promise<readonly Phase[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-large-'));
+  const folder = temporaryFolder('large');
   const store = new LargeStore(await locateModel('raft'), megabytes, tickMillis);
   const phases: Phase[] = [];
   const timed = async (name: string, work: () => Promise<void>): Promise<void> => {
@@ -52,7 +52,7 @@ export async function exerciseLargeStore(
     return phases;
   } finally {
     await store.cluster.end();
-    rmSync(folder, { recursive: true, force: true });
+    removeOwned(folder, temporary);
   }
 }
 

@@ -4,9 +4,9 @@
  * are medians of checking alone. Porcupine visits a store's keys in random order, so a best-of-n
  * would measure its luck.
  */
+
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import {
   detectFormat,
@@ -14,6 +14,8 @@ import {
   readHistory,
 } from '../../../harness/consistency/formats/read-history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
+import { removeOwned } from '../../command/owned-path.ts';
 import { objectNamed } from '../../judge/objects.ts';
 import { median } from './timed.ts';
 
@@ -47,7 +49,7 @@ func TestMeasure(t *testing.T) {
 
 /** Rows by file; throws where \`go\` cannot run the checkout. */
 export async function measurePorcupine(checkout: string, runs: number): Promise<PorcupineRow[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-porcupine-'));
+  const folder = temporaryFolder('porcupine');
   try {
     cpSync(checkout, folder, { recursive: true });
     writeFileSync(join(folder, 'measure_test.go'), measuring);
@@ -66,7 +68,7 @@ export async function measurePorcupine(checkout: string, runs: number): Promise<
     }
     return rows;
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    removeOwned(folder, temporary);
   }
 }
 

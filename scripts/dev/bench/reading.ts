@@ -1,9 +1,11 @@
 /** Benchmarks the whole command `lockstep judge` on a large Jepsen history in EDN, including reading the file. */
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
 import { count, print, table } from '../../command/output.ts';
-import { root, writePieces } from '../../repository.ts';
+import { removeOwned, writeOwned } from '../../command/owned-path.ts';
+import { root } from '../../repository.ts';
 import { median, type Timed, timedNode } from './timed.ts';
 
 const operations = 1_000_000;
@@ -30,10 +32,10 @@ const reportUsage =
   'data:text/javascript,process.on("exit",()=>{const u=process.cpuUsage();console.log(u.user+u.system)})';
 
 export async function benchReading(runs: number): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+  const folder = temporaryFolder('bench');
   try {
     const file = join(folder, 'history.edn');
-    writePieces(file, events());
+    writeOwned(file, events(), temporary);
     // The first command in a checkout builds the bundle.
     await timedNode(['bin/lockstep.js', '--version'], root);
     const results: Timed[] = [];
@@ -64,6 +66,6 @@ export async function benchReading(runs: number): Promise<void> {
     );
     if (results.some(({ exitCode }) => exitCode !== 0)) process.exitCode = 4;
   } finally {
-    rmSync(folder, { recursive: true });
+    removeOwned(folder, temporary);
   }
 }

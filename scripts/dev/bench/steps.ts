@@ -2,9 +2,9 @@
  * `npm run bench -- steps [protocol...]`: the events that `replay` checks in a second of processor time, beside a released
  * version and beside the simulator alone. Both versions run at the same time, so other load slows them alike.
  */
+
 import { type ChildProcess, execFileSync, fork } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { workerFlags } from '../../../bin/v8-flags.js';
@@ -13,7 +13,9 @@ import { chosenSteps } from '../../../harness/conformance/replay/choices.ts';
 import { plans } from '../../../harness/conformance/replay/plan.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
 import { count, print } from '../../command/output.ts';
+import { removeOwned } from '../../command/owned-path.ts';
 import { locateModel } from '../../models/located-model.ts';
 import { root } from '../../repository.ts';
 import type { Measured } from './steps-process.ts';
@@ -22,7 +24,7 @@ import { median } from './timed.ts';
 const baseline = '67767b6';
 
 export async function measureSteps(protocols: readonly string[]): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-baseline-'));
+  const folder = temporaryFolder('baseline');
   const sides: ChildProcess[] = [];
   try {
     execFileSync('git', ['archive', '--output', join(folder, 'all.tar'), baseline], { cwd: root });
@@ -34,7 +36,7 @@ export async function measureSteps(protocols: readonly string[]): Promise<void> 
     await compare(protocols, sides);
   } finally {
     for (const side of sides) side.kill();
-    rmSync(folder, { recursive: true, force: true });
+    removeOwned(folder, temporary);
   }
 }
 

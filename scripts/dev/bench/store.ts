@@ -3,11 +3,12 @@
  * if it is installed. Both acknowledge a write once a majority has synced it. Three closed-loop
  * clients alternate writes and reads.
  */
+
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Cluster } from '../../cluster/cluster.ts';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
+import { removeOwned } from '../../command/owned-path.ts';
 import { locateModel } from '../../models/located-model.ts';
 import { pause } from '../../test-drive/load.ts';
 import { startEtcd } from './etcd.ts';
@@ -28,7 +29,7 @@ const betweenKillsMillis = 2_000;
 const downMillis = 500;
 
 export async function measureStores(): Promise<readonly StoreRow[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+  const folder = temporaryFolder('bench');
   const hasEtcd = spawnSync('etcd', ['--version']).status === 0;
   const rows: StoreRow[] = [];
   try {
@@ -41,7 +42,7 @@ export async function measureStores(): Promise<readonly StoreRow[]> {
       rows.push({ name: `etcd${suffix}`, ...(await underLoad(theirs, kills)) });
     }
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    removeOwned(folder, temporary);
   }
   return rows;
 }

@@ -1,14 +1,16 @@
 /** How long a reader of the study site waits: for the front page, for the text of a page, and for the check of an edit. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import puppeteer, { type Page } from 'puppeteer-core';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
 import { print, table } from '../../command/output.ts';
+import { removeOwned } from '../../command/owned-path.ts';
 import { root } from '../../repository.ts';
 import { chromium } from '../chromium.ts';
 import { median, timedNode } from './timed.ts';
@@ -17,7 +19,7 @@ const study = [join(root, 'bin', 'lockstep.js'), 'study'];
 
 export async function benchStudy(runs: number): Promise<void> {
   if (chromium === undefined) return print('study: skipped, because Chromium is not installed');
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+  const folder = temporaryFolder('bench');
   const frontPage = await untilFrontPage(folder);
   await timedNode([...study, 'two-phase-commit', '--out', folder], root);
   const browser = await puppeteer.launch({ executablePath: chromium, args: ['--no-sandbox'] });
@@ -40,7 +42,7 @@ export async function benchStudy(runs: number): Promise<void> {
     print(table([{ title: 'study site' }, { title: 'seconds', align: 'right' }], cells));
   } finally {
     await browser.close();
-    rmSync(folder, { recursive: true, force: true });
+    removeOwned(folder, temporary);
   }
 }
 

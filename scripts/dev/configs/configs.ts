@@ -3,7 +3,8 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { locateConfig } from '../../../harness/files.ts';
-import { readSpecText, root, writeText } from '../../repository.ts';
+import { editFile } from '../../command/owned-path.ts';
+import { readSpecText, root } from '../../repository.ts';
 import { corrected } from './derived.ts';
 
 const specs = join(root, 'specs');
@@ -14,9 +15,10 @@ function writeAll(): number {
   for (const file of all.filter((name) => name.endsWith('.cfg'))) {
     const path = join(specs, file);
     const read = (name: string) => readSpecText(locateConfig(join(dirname(path), name)));
-    const text = corrected(readSpecText(path), read);
+    const before = readSpecText(path);
+    const text = corrected(before, read);
     if (text === undefined) continue;
-    writeText(path, text);
+    editFile(path, before, text);
     console.log(`specs/${file}`);
     changed += 1;
   }

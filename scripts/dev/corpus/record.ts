@@ -2,12 +2,14 @@
  * `npm run corpus:record`: records TLC's result for each run of the corpus, so that the tests need
  * no jar. Arguments select the runs whose names contain one of them.
  */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { grammarFiles } from '../../../harness/files.ts';
 import { communityLibrary } from '../../../harness/tla/modules/community-library.ts';
 import { loadGrammar } from '../../../harness/tla/syntax/grammar.ts';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
+import { removeOwned } from '../../command/owned-path.ts';
 import { downloadFile, findJar } from '../../tlc/jar.ts';
 import { findJava } from '../../tlc/java.ts';
 import { runTlc } from '../../tlc/run.ts';
@@ -56,9 +58,9 @@ function stateOf(text: string): string {
 }
 
 // TLC reads from files the modules that the engine has built in as text.
-const builtIn = mkdtempSync(join(tmpdir(), 'lockstep-modules-'));
+const builtIn = temporaryFolder('modules');
 for (const [name, text] of communityLibrary) writeFileSync(join(builtIn, `${name}.tla`), text);
-process.on('exit', () => rmSync(builtIn, { recursive: true }));
+process.on('exit', () => removeOwned(builtIn, temporary));
 
 const words = process.argv.slice(2);
 const jar = await findJar({ jar: undefined, download: downloadFile });

@@ -1,10 +1,13 @@
 /** Runs the official TLC in a long-lived JVM through Driver.java, one request at a time. */
+
 import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
+import { removeOwned } from '../../command/owned-path.ts';
 
 /** TLC's result for one expression: its printed value, or its error. */
 export type Answer = { readonly value: string } | { readonly error: string };
@@ -49,7 +52,7 @@ export class NoAnswer extends Error {
 
 export class Tlc {
   private readonly jar: string;
-  private readonly folder = mkdtempSync(join(tmpdir(), 'fuzz-tla-'));
+  private readonly folder = temporaryFolder('fuzz-tla');
   private jvm: ChildProcessWithoutNullStreams | undefined;
   private lines: Interface | undefined;
   /** Output lines that have not been consumed yet. */
@@ -140,7 +143,7 @@ export class Tlc {
 
   stop(): void {
     this.end();
-    rmSync(this.folder, { recursive: true, force: true });
+    removeOwned(this.folder, temporary);
   }
 
   private write({ module, spec, config }: Files): void {

@@ -1,5 +1,5 @@
 /** `lockstep test-drive --system` and `--bin`: runs an external system under load and faults, and reports the verdict. */
-import { mkdirSync, rmSync } from 'node:fs';
+
 import { join } from 'node:path';
 import { worst } from '../../../harness/conformance/api.ts';
 import { formatNdjson, type History } from '../../../harness/consistency/api.ts';
@@ -14,11 +14,13 @@ import {
   printJson,
   table,
 } from '../../command/output.ts';
+import { removeOwned, writeOwned } from '../../command/owned-path.ts';
 import { progressUnless } from '../../command/progress.ts';
 import { checkHistory } from '../../judge/check-history.ts';
 import type { HistoryReport } from '../../judge/history-report.ts';
 import { openHistory } from '../../judge/history-source.ts';
-import { shortPath, writePieces } from '../../repository.ts';
+import { shortPath } from '../../repository.ts';
+import { clearSystemFolder, driveHistory } from '../drive-folder.ts';
 import { differencesFromMaelstrom } from '../maelstrom/differences.ts';
 import { figureRows, figuresOf } from '../report.ts';
 import { errorCounts, objectionsTo, secondsWithoutAnswers } from './assessment.ts';
@@ -31,15 +33,16 @@ const errorsShown = 8;
 /** Returns the exit code. */
 export async function driveSystem(options: SystemOptions): Promise<number> {
   const plan = await planOf(options);
-  rmSync(plan.folder, { recursive: true, force: true });
-  mkdirSync(plan.folder, { recursive: true });
+  clearSystemFolder(plan.folder, plan.system.nodes);
   const run = await runWithProgress(plan, options.json);
   const file = shortPath(join(plan.folder, 'history.ndjson'));
   const check = await checkOf(file, run, plan);
   const found = resultOf(run, plan, check);
   const passes = async (history: History): Promise<boolean> => {
     const part = join(plan.folder, 'part.ndjson');
-    const report = await checkOf(part, { ...run, history }, plan).finally(() => rmSync(part));
+    const report = await checkOf(part, { ...run, history }, plan).finally(() =>
+      removeOwned(part, driveHistory),
+    );
     return report?.verdict === 'ok';
   };
   const remarks =
@@ -78,10 +81,8 @@ async function checkOf(
   run: SystemRun,
   { workload: { object }, level }: NamedPlan,
 ): Promise<HistoryReport | undefined> {
-  writePieces(file, [
-    ...run.history.map((one) => formatNdjson([one])),
-    formatNdjson([], run.faults),
-  ]);
+  const lines = [...run.history.map((one) => formatNdjson([one])), formatNdjson([], run.faults)];
+  writeOwned(file, lines, driveHistory);
   // A run that ended early had no time to converge.
   if (run.history.length === 0 || (run.exits.length > 0 && level === 'eventual')) return undefined;
   return checkHistory(openHistory([file]), {

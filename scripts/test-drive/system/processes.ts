@@ -1,14 +1,16 @@
 /** Starts, signals and ends the processes of a system's nodes. None outlives Lockstep, even if Lockstep is killed. */
+
 import { type ChildProcess, execFileSync, type StdioOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, chownSync, createWriteStream, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, chownSync, createWriteStream, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readSource } from '../../../harness/files.ts';
 import type { SystemCommand } from '../../../harness/system.ts';
 import { CommandError } from '../../command/command-error.ts';
+import { temporary, temporaryFolder } from '../../command/evidence.ts';
 import { exitCodes } from '../../command/exit-codes.ts';
+import { removeOwned } from '../../command/owned-path.ts';
 import { shortPath } from '../../repository.ts';
 import { freeze, isRunning, signalAll, treeOf } from './process-tree.ts';
 
@@ -37,7 +39,7 @@ rm -rf "$1"`;
 
 export class NodeProcesses {
   readonly #options: ProcessOptions;
-  readonly #home = mkdtempSync(join(tmpdir(), 'lockstep-system-'));
+  readonly #home = temporaryFolder('system');
   readonly #user: { readonly uid?: number; readonly gid?: number };
   readonly #watchdog: ChildProcess;
   readonly #nodes = new Map<string, ChildProcess>();
@@ -124,7 +126,7 @@ export class NodeProcesses {
         signalAll(pids.filter(isRunning), 'SIGKILL');
       }),
     );
-    rmSync(this.#home, { recursive: true, force: true, maxRetries: 5 });
+    removeOwned(this.#home, temporary);
     const { exitCode, signalCode, pid, stdin } = this.#watchdog;
     stdin?.end();
     if (pid !== undefined && exitCode === null && signalCode === null)

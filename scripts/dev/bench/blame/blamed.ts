@@ -1,7 +1,5 @@
 /** Plants a named mutant on one side, and collects which side replay and refine blame. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+
 import { refine } from '../../../../harness/conformance/checks/refine.ts';
 import { replay } from '../../../../harness/conformance/checks/replay.ts';
 import { MappingError } from '../../../../harness/conformance/mapping/dictionary.ts';
@@ -14,6 +12,8 @@ import type { Failure } from '../../../../harness/conformance/result/result.ts';
 import { moduleHost } from '../../../../harness/files.ts';
 import { loadFor, reportOptionsOf } from '../../../../harness/project-paths.ts';
 import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
+import { temporary, temporaryFolder } from '../../../command/evidence.ts';
+import { removeOwned } from '../../../command/owned-path.ts';
 import type { LocatedModel } from '../../../models/located-model.ts';
 import { type Honest, refineAgain, walkHonest } from './baseline-walk.ts';
 import { plantInSpec } from './planted-spec.ts';
@@ -48,7 +48,7 @@ export async function blamedForSpecBug(
   config: string,
   walks: Map<string, Honest> = new Map(),
 ): Promise<Blamed> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-blame-'));
+  const folder = temporaryFolder('blame');
   try {
     const broken = plantInSpec(model, config, folder);
     if (typeof broken === 'string') return { unfit: broken };
@@ -72,7 +72,7 @@ export async function blamedForSpecBug(
     if (!(error instanceof DiagnosticError || error instanceof MappingError)) throw error;
     return { unfit: error.message.split('\n')[0] ?? '' };
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    removeOwned(folder, temporary);
   }
 }
 

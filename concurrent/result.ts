@@ -81,3 +81,7 @@ export function reportUnknown(reason: Finding, trial?: Trial): Report {
   if (trial?.finding?.verdict === 'violation') parts.push(trial.finding.explain());
   return { verdict: 'unknown', story: printableLines(parts.join('\n\n')), kind: reason.kind };
 }
+
+export function withRemark(result: Result, remark: string): Result {
+  return { ...result, remarks: [remark, ...(result.remarks ?? [])] };
+}

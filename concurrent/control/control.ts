@@ -12,7 +12,7 @@ import { interceptLogs, type Log } from './logs.ts';
 import { realProcess } from './real-process.ts';
 import { randomSubstitutes } from './seeded-random.ts';
 import { sourceLine, stackFrames, withoutOwn } from './source-line.ts';
-import { timeOrigin, VirtualTime } from './virtual-time.ts';
+import { VirtualTime } from './virtual-time.ts';
 import { countTurn } from './watchdog.ts';
 
 const importMillisMax = 30_000;
@@ -21,6 +21,8 @@ const importMillisMax = 30_000;
 export interface Life {
   readonly isAlive: boolean;
   readonly isPaused: boolean;
+  /** False for the process of the code that is in no host. */
+  readonly isHost: boolean;
   /** Whether it runs a file, with its own modules. */
   readonly isProgram: boolean;
   readonly onCrash: Set<() => void>;
@@ -49,6 +51,8 @@ export interface Listener {
 
 export class Control {
   readonly time = new VirtualTime();
+  /** The real time when the check began, rounded up to a second. */
+  readonly today = 1000 * Math.ceil(Date.now() / 1000);
   /** The substitutes for I/O, once a run has hosts or databases. */
   lookupIo: Lookup | undefined;
   readonly imports = new Imports(() => this.owner !== undefined && this.isLoaderRunning());
@@ -84,7 +88,7 @@ export class Control {
     };
     this.#restorers.push(
       interceptGlobals(),
-      aroundValue(performance, 'timeOrigin', () => this.owner && timeOrigin),
+      aroundValue(performance, 'timeOrigin', () => this.owner && this.time.origin),
       ...interceptComputations({ ...context, extendTurn: (work) => this.#computations.push(work) }),
       ...interceptLogs({ ...context, heldLogs: () => this.owner && this.logs }),
       watchEscapes({
@@ -121,8 +125,9 @@ export class Control {
     }
   }
 
-  beginRun(seed: number, listener: Listener): void {
-    this.time.reset();
+  /** `epoch`: the time at which the run starts, if it is not the usual one. */
+  beginRun(seed: number, listener: Listener, epoch?: number): void {
+    this.time.reset(epoch);
     this.logs = undefined;
     this.#random = seededRandom(seed);
     this.#listener = listener;
@@ -158,6 +163,10 @@ export class Control {
 
   isLoaderRunning(): boolean {
     return isLoader(withoutOwn(this.outside(stackFrames)));
+  }
+
+  reportEscape(found: Escape): void {
+    this.#listener?.onEscape(found);
   }
 
   /** The code uses something that belongs to a process which has ended. */

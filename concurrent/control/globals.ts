@@ -10,6 +10,7 @@ import timers from 'node:timers';
 import timerPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { nodeModule, nodeRequire, realProcess } from './real-process.ts';
+import { globalTemporal, temporalReadings } from './temporal.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: it stands for functions of many signatures.
 export type AnyFunction = (...args: any[]) => unknown;
@@ -52,6 +53,7 @@ const queriesOf = (owner: object): readonly string[] =>
 
 /** The intercepted functions: their owner, the prefix of their names in a `Lookup`, and their keys. */
 function sources(): readonly (readonly [owner: object, prefix: string, keys: readonly string[]])[] {
+  const temporal = globalTemporal();
   return [
     [globalThis, '', timerNames],
     [timers, '', timerNames],
@@ -60,6 +62,7 @@ function sources(): readonly (readonly [owner: object, prefix: string, keys: rea
     [AbortSignal, 'AbortSignal.', ['timeout']],
     // These are replaced on the object itself, because libraries save the object when they are imported.
     [Date, 'Date.', ['now']],
+    [Object(temporal?.Now), 'Temporal.Now.', temporal ? temporalReadings(temporal) : []],
     [performance, 'performance.', ['now']],
     [process.hrtime, 'hrtime.', ['bigint']],
     [process, '', ['hrtime', 'uptime']],
@@ -82,7 +85,7 @@ function sources(): readonly (readonly [owner: object, prefix: string, keys: rea
 }
 
 /** Replaces a property, and returns a function that restores it. */
-function replace(owner: object, key: string, value: unknown): () => void {
+export function replace(owner: object, key: string, value: unknown): () => void {
   const before = Object.getOwnPropertyDescriptor(owner, key);
   const enumerable = before?.enumerable ?? false;
   Object.defineProperty(owner, key, { value, enumerable, writable: true, configurable: true });

@@ -42,7 +42,7 @@ function storeStep({ label, fault, gap }: Step): string {
 
 /** Version 2 differs only for hosts and databases. Version 3 is a guided run. */
 export function toToken(
-  { clients, seed, hasTicks, hasFirstSteps, isGuided }: Program,
+  { clients, seed, hasTicks, hasFirstSteps, isGuided, startsToday }: Program,
   recording: Recording,
 ): string {
   const version = isGuided ? 3 : recording.stepCost > 1 && !hasFirstSteps ? 2 : 1;
@@ -51,7 +51,7 @@ export function toToken(
     seed,
     clients.map((calls) => calls.map(storeCall)),
     planOf(recording).map(storeStep).join(''),
-    ...(version >= 2 && hasTicks ? [true] : []),
+    ...(startsToday ? [hasTicks === true, true] : version >= 2 && hasTicks ? [true] : []),
   ];
   // Builds of zlib find different repetitions. Without that search, a run has the same token in each.
   const options = { strategy: constants.Z_HUFFMAN_ONLY };
@@ -81,11 +81,12 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
     const text = inflateRawSync(Buffer.from(token, 'base64url'), {
       maxOutputLength: bytesMax,
     }).toString();
-    const [given, seed, clients, steps, hasTicks = false]: [
+    const [given, seed, clients, steps, hasTicks = false, startsToday = false]: [
       number,
       number,
       StoredCall[][],
       string,
+      boolean?,
       boolean?,
     ] = JSON.parse(text);
     if (![1, 2, 3].includes(given)) throw new Error('it has another version');
@@ -100,6 +101,7 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
       program: {
         seed,
         hasTicks,
+        startsToday,
         hasFirstSteps: given === 1,
         isGuided: given === 3,
         clients: clients.map((calls) => calls.map((call) => readCall(test, call))),

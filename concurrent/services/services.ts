@@ -3,14 +3,17 @@ import { seededRandom } from '../../harness/tla/modules/host.ts';
 import { checkDatabaseOptions, checkHostOptions } from '../check-options.ts';
 import type { Control } from '../control/control.ts';
 import { otherServers } from '../control/escapes.ts';
+import { show } from '../data.ts';
 import { unknown } from '../finding.ts';
 import type { DatabaseOptions, Host, HostOptions, Test } from '../options.ts';
 import type { Requests, RunParts } from '../run/requests.ts';
 import { Bridge, within } from './databases/bridge.ts';
+import { watchEarlyConnections } from './databases/early-connections.ts';
 import { Ownership } from './databases/ownership.ts';
 import { openPostgres } from './databases/postgres.ts';
 import { openRedis } from './databases/redis.ts';
 import type { Server } from './databases/server.ts';
+import { checkUrlParameters } from './databases/url-parameters.ts';
 import { DatagramFaults } from './datagram-faults.ts';
 import { Disk } from './disk.ts';
 import { divertMethods, ioSubstitute, type Simulation } from './diversions.ts';
@@ -20,6 +23,7 @@ import { HostProcesses } from './host.ts';
 import { Programs } from './modules/programs.ts';
 import { isLoopback, Network } from './network.ts';
 import { divertProcess, endIdleProgram, programIo, setUpProcess } from './process-object.ts';
+import { stopRealEffects } from './real-effects.ts';
 import { SharedMemory } from './shared-memory.ts';
 import { Sockets } from './sockets.ts';
 import { divertUndici } from './undici.ts';
@@ -57,6 +61,31 @@ function sharedBy(control: Control): Shared {
   control.onRelease(...divertProcess(control, () => shared.current));
   control.onRelease(...divertMethods(control, () => shared.current));
   return shared;
+}
+
+/** The databases to which the code of each check has opened real connections. */
+const reachedEarly = new WeakMap<Control, Set<string>>();
+
+/** Keeps the check's code from real data. `create` may reach that before it starts a service, so this comes first. */
+export function guardRealData(control: Control): void {
+  const reached = new Set<string>();
+  reachedEarly.set(control, reached);
+  control.onRelease(
+    watchEarlyConnections(control, reached),
+    ...stopRealEffects(control, () => checks.get(control)?.current?.world),
+  );
+}
+
+/** Whether a database of the check reads the virtual clock, and has dates of the real present. */
+export async function hasRealDates(control: Control): Promise<boolean> {
+  let isFound = false;
+  for (const { server } of checks.get(control)?.servers.values() ?? []) {
+    const search = async (): Promise<void> => {
+      isFound ||= (await server.hasRealDates?.()) === true;
+    };
+    await within(lastQueriesMillis, search()).catch(() => {});
+  }
+  return isFound;
 }
 
 export class Services implements Simulation {
@@ -156,13 +185,14 @@ export class Services implements Simulation {
     const { control, recording } = this.world.parts;
     const { servers } = this.#shared;
     if (!servers.has(url)) {
+      checkUrlParameters(url);
       const opened = control.outside(() =>
-        (url.startsWith('redis') ? openRedis : openPostgres)(url),
+        url.startsWith('redis') ? openRedis(url) : openPostgres(url, options.clock === 'real'),
       );
       const ownership = new Ownership(opened);
       servers.set(url, { server: opened, ownership });
       control.finishers.push(async () => {
-        const last = ownership.noteLeftovers().then(() => opened.restore?.());
+        const last = Promise.resolve(opened.restore?.()).finally(() => ownership.leave());
         // The next check restores what this one could not.
         await within(lastQueriesMillis, last).catch(() => {});
         opened.close();
@@ -181,7 +211,11 @@ export class Services implements Simulation {
     recording.hasRealTarget = true;
     recording.stepCost = 8;
     recording.hasDatabase = true;
-    await bridge.reset(options.reset, named, options.disposable ? undefined : ownership);
+    if (options.clock === 'real')
+      this.world.remark(`${machine.name} has the real clock, so no time passes for it in a run.`);
+    await bridge.reset(options.reset, named, (reset) =>
+      ownership.guard(reset, options.disposable === true),
+    );
   }
 
   async markSequences(): Promise<void> {
@@ -209,9 +243,20 @@ export class Services implements Simulation {
       recording.overrule(unknown('not simulated', text));
     }
     recording.remarks.push(...this.datagrams.remarks);
+    this.#remarkOnEarlyConnections();
     this.world.test.isAlive = false;
     for (const free of this.world.onEnd) free();
     for (const bridge of this.#bridges) await bridge.close();
     this.#shared.current = undefined;
+  }
+
+  /** Tools connect to the database `postgres` to create another one. */
+  #remarkOnEarlyConnections(): void {
+    const named = [...this.#named.values()];
+    for (const name of reachedEarly.get(this.world.parts.control) ?? [])
+      if (name !== 'postgres' && named.length > 0 && !named.some((one) => one.has(name)))
+        this.world.remark(
+          `create connects to the database ${show(name)} before env.database, which names another one. That connection is real and unguarded.`,
+        );
   }
 }

@@ -6,7 +6,7 @@ import { integer, pgTable } from 'drizzle-orm/pg-core';
 import { Redis } from 'ioredis';
 import { Kysely, PostgresDialect } from 'kysely';
 import pg from 'pg';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { expiringLockTest } from '../../examples/services/expiring-lock.ts';
 import { transactionTest } from '../../examples/services/transaction.ts';
 import { isInstalled, startPostgres, startRedis } from '../../scripts/dev/bench/databases.ts';
@@ -169,6 +169,64 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
         expect(await redis.get('k')).toBe(null);
       }
       await expect(redis.set('k', 1, 'EX', 0)).rejects.toThrow('invalid expire time');
+    });
+    expect(result).toBe('[ok]');
+  });
+
+  test('each key expires at its own time, and a deadline does not read all keys', async () => {
+    const real = new Redis(url);
+    onTestFinished(() => real.disconnect());
+    await real.config('RESETSTAT');
+    const result = await withRedis(async (redis) => {
+      for (let key = 0; key < 40; key++) await redis.set(`long${key}`, 1, 'EX', 3600 + key);
+      await redis.set('c', 1, 'PX', 300);
+      await redis.multi().set('b', 1).pexpire('b', 200).exec();
+      await redis.set('a', 1, 'PX', 100);
+      await redis.pexpire('a', 400);
+      const left = [];
+      await sleep(50);
+      for (const _ of [1, 2, 3, 4])
+        left.push(await sleep(100).then(() => redis.exists('a', 'b', 'c')));
+      expect(left).toEqual([3, 2, 1, 0]);
+    });
+    expect(result).toBe('[ok]');
+    expect(
+      Number(/cmdstat_keys:calls=(\d+)/.exec(await real.info('commandstats'))?.[1]),
+    ).toBeLessThan(60);
+  });
+
+  test('a reset has the quotes of redis-cli', async () => {
+    const result = await simulate(async (env) => {
+      await env.database(url, {
+        reset: String.raw`FLUSHDB; RPUSH names "Ann Lee" 'a;b' "\x41\"é" '' it's`,
+      });
+      expect(await new Redis(url).lrange('names', 0, -1)).toEqual([
+        'Ann Lee',
+        'a;b',
+        'A"é',
+        '',
+        "it's",
+      ]);
+    });
+    expect(result).toBe('[ok]');
+  });
+
+  test('the code needs its own password', async () => {
+    const real = new Redis(url);
+    await real.config('SET', 'requirepass', 'secret');
+    onTestFinished(
+      async () => void (await real.config('SET', 'requirepass', '').then(() => real.quit())),
+    );
+    const withPassword = url.replace('//', '//:secret@');
+    const result = await simulate(async (env) => {
+      await env.database(withPassword, { reset });
+      const get = (to: string) =>
+        createClient({ url: to })
+          .on('error', () => {})
+          .connect()
+          .then((redis) => redis.get('k'));
+      expect(await get(withPassword)).toBe(null);
+      await expect(new Redis(url, { enableReadyCheck: false }).get('k')).rejects.toThrow('NOAUTH');
     });
     expect(result).toBe('[ok]');
   });

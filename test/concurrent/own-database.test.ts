@@ -8,11 +8,12 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { Env } from '../../concurrent/concurrent.ts';
 import { markSequences } from '../../concurrent/services/databases/postgres-tables.ts';
-import { onVirtualClock } from '../../concurrent/services/databases/sql-time.ts';
+import { onRealClock, onVirtualClock } from '../../concurrent/services/databases/sql-time.ts';
 import { isInstalled, startPostgres, startRedis } from '../../scripts/dev/bench/databases.ts';
 import { serve, url } from './servers.ts';
-import { simulate } from './support.ts';
+import { check, simulate } from './support.ts';
 
 beforeEach(() => {
   const cache = mkdtempSync(join(tmpdir(), 'lockstep-cache-'));
@@ -52,6 +53,7 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
   test.each([
     ['latest', 101, false, 'more than 100 rows'],
     ['blog_dev', 3, false, 'its name'],
+    ['ab_tests_production', 3, false, 'its name'],
     ['blog', 3, true, 'another program'],
     ['team_test', 500, true, 'another program'],
   ])(
@@ -85,6 +87,61 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     for (const _ of [1, 2]) expect(await use('app_dev', seeded)).toBe('[ok]');
     await sql('app_dev', 'create table immigrations as select generate_series(1, 9)');
     await expect(use('app_dev')).rejects.toThrow('10 rows');
+  });
+
+  test('a database that was empty or disposable is marked, and its copy is not', async () => {
+    const seed = 'insert into item select generate_series(1, 500)';
+    for (const [name, rows, disposable] of [
+      ['fresh', 0, false],
+      ['given', 500, true],
+    ] as const) {
+      await fill(name, rows);
+      expect(await use(name, { disposable })).toBe('[ok]');
+      await sql(name, seed);
+      await sql('postgres', `create database ${name}_copy template ${name}`);
+      await expect(use(`${name}_copy`)).rejects.toThrow("somebody's work");
+      expect(await use(name)).toBe('[ok]');
+    }
+  });
+
+  test('the note of the last check does not admit another database of that name', async () => {
+    await fill('again', 1);
+    const seed = 'insert into item select generate_series(1, 500)';
+    expect(await use('again', { reset: `${reset}; ${seed}` })).toBe('[ok]');
+    await sql('postgres', 'drop database again with (force)');
+    await fill('again', 500);
+    await expect(use('again')).rejects.toThrow("somebody's work");
+  });
+
+  test.each([
+    ['objects', 'select lo_create(0) from generate_series(1, 101)'],
+    ['views', 'create materialized view v as select generate_series(1, 101)'],
+  ])('data outside of tables counts: %s', async (name, fixture) => {
+    await fill(name, 0);
+    await sql(name, fixture);
+    await expect(use(name)).rejects.toThrow('more than 100 rows');
+  });
+
+  test('a parameter of the URL is understood or refused', async () => {
+    await fill('shop', 3);
+    await sql('shop', 'create schema test; create table test.item ()');
+    await expect(use('shop?schema=test')).rejects.toThrow('options=-csearch_path=test');
+    await expect(use('shop?dbname=shop_test')).rejects.toThrow('parameter "dbname"');
+    expect(await use('shop?schema=test&options=-csearch_path=test')).toBe('[ok]');
+    expect(await sql('shop', 'table item')).toBe(3);
+  });
+
+  test('a connection before env.database is stopped by its name, or else remarked on', async () => {
+    const seeding = (name: string) => async (env: Env) => {
+      await sql(name, reset);
+      await env.database(url, { reset: '' });
+      return { act: () => env.work() };
+    };
+    await Promise.all([fill('shop_development', 3), fill('store', 3)]);
+    expect(await simulate(seeding('shop_development'))).toMatch(/^\[unknown].*shop_development/);
+    expect(await sql('shop_development', 'table item')).toBe(3);
+    const { remarks } = await check({ create: seeding('store'), calls: { act: {} }, runs: 4 });
+    expect(remarks).toContainEqual(expect.stringContaining('"store"'));
   });
 
   test('a restarted sequence gets its value back after it was marked', async () => {
@@ -152,6 +209,62 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
     await expect(use('/99', 'FLUSHDB')).rejects.toThrow('out of range');
   });
 
+  test('an empty database is marked, and the code does not see the mark', async () => {
+    const isEmpty = async (redis: Redis) => expect(await redis.dbsize()).toBe(0);
+    for (const _ of [1, 2]) expect(await use('/3', '', isEmpty)).toBe('[ok]');
+    await zero.eval("redis.call('select', 3) for key = 1, 200 do redis.call('set', key, 1) end", 0);
+    expect(await use('/3', 'FLUSHDB', isEmpty)).toBe('[ok]');
+    await expect(use('/3?keyPrefix=test', 'FLUSHDB')).rejects.toThrow('parameter "keyPrefix"');
+  });
+
+  test.each(['subscribe', 'psubscribe'] as const)(
+    'no message reaches a worker that has called %s',
+    async (method) => {
+      const worker = new Redis(url);
+      onTestFinished(async () => void (await worker.quit()));
+      const received: string[] = [];
+      for (const event of ['message', 'pmessage']) worker.on(event, (one) => received.push(one));
+      await worker[method]('orders');
+      const stopped = /^\[unknown].*subscriber outside the test/;
+      const script = "return redis.call('publish', 'ord' .. ARGV[1], 1)";
+      expect(await use('/9', 'PUBLISH orders 1')).toMatch(stopped);
+      expect(await use('/9', '', (redis) => redis.publish('orders', '1'))).toMatch(stopped);
+      expect(await use('/9', '', (redis) => redis.eval(script, 0, 'ers'))).toMatch(stopped);
+      const own = async (redis: Redis) => {
+        await redis.duplicate().subscribe('ordinals');
+        await Promise.all([redis.publish('ordinals', '1'), redis.eval(script, 0, 'inals')]);
+      };
+      expect(await use('/9', '', own)).toMatch(method === 'subscribe' ? '[ok]' : stopped);
+      await worker.ping();
+      expect(received).toEqual([]);
+    },
+  );
+
+  test.each([
+    'CONFIG SET maxmemory 1',
+    'CLIENT KILL TYPE normal',
+    'ACL SETUSER default off',
+    'SHUTDOWN NOSAVE',
+    'FUNCTION FLUSH',
+  ])('%s is stopped on a server that has other data', async (line) => {
+    const [name = '', ...words] = line.split(' ');
+    const stopped = /^\[unknown].*the whole server/;
+    expect(await use('/9', line)).toMatch(stopped);
+    expect(await use('/9', '', (redis) => redis.call(name, words))).toMatch(stopped);
+  });
+
+  test("the server's scripts and its setting for events are left as they were", async () => {
+    const hash = String(await zero.script('LOAD', 'return 1'));
+    const setting = 'notify-keyspace-events';
+    const change = (redis: Redis) =>
+      Promise.all([redis.script('FLUSH'), redis.config('SET', setting, 'Ex')]);
+    expect(await use('/9', 'SCRIPT FLUSH', change)).toBe('[ok]');
+    expect([await zero.evalsha(hash, 0), await zero.config('GET', setting)]).toEqual([
+      1,
+      [setting, ''],
+    ]);
+  });
+
   test('many keys are refused', async () => {
     await zero.eval("for key = 1, 100 do redis.call('set', key, 1) end", 0);
     await expect(use('', 'FLUSHDB')).rejects.toThrow('more than 100 keys');
@@ -173,3 +286,12 @@ test.each(["raise 'no update after current_date'", "execute 'select $1' using 'c
     expect(onVirtualClock(body, () => {}, true)).toBe(body);
   },
 );
+
+test.each([
+  'select pg_catalog.now(), "now"(), PG_CATALOG . Clock_Timestamp(), Current_Date, pg_catalog.age(x)',
+  "execute e'select \\'a\\', pg_catalog.now()'",
+])('a body has its own text again after the check: %s', (body) => {
+  const rewritten = onVirtualClock(body, () => {}, true);
+  expect(rewritten).not.toBe(body);
+  expect(onRealClock(rewritten)).toBe(body);
+});

@@ -208,11 +208,10 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
 
   test.each([
     ["select 'today'::date", "'today'"],
-    ["select age(timestamp '2001-01-01')", 'age()'],
     ['select pg_sleep(0), now()', 'pg_sleep'],
-    ['insert into past values (now())', 'the constraint past_at_check'],
+    ['refresh materialized view past', 'the view past'],
   ])('real time gives unknown: %s', async (sql, name) => {
-    await real.query('create table past (at timestamptz check (at <= now()))');
+    await real.query('create materialized view past as select now()');
     const result = await withClient((client) => client.query(sql));
     expect([result.slice(0, 9), result.split(': ')[1]]).toEqual([
       '[unknown]',

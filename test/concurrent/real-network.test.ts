@@ -298,7 +298,6 @@ test.each<[string, () => unknown]>([
   ['ipv6Only of listen', () => net.createServer().listen({ port: 0, host, ipv6Only: true })],
   ['dispatcher of fetch', () => fetch('http://a', { dispatcher: {} } as never)],
   ['lookup of a UDP socket', () => dgram.createSocket({ type: 'udp4', lookup() {} })],
-  ['Listening on b', () => net.createServer().listen(0, 'b')],
   ['port tcp 80', () => [host, 'a'].map((one) => net.createServer().listen(80, one))],
 ])('%s gives unknown', async (name, main) => {
   expect(await simulate((env) => env.host('a', main))).toMatch(

@@ -8,7 +8,6 @@ import { unknown } from '../../finding.ts';
 import type { Accept, Connection } from '../connection.ts';
 import type { Network } from '../network.ts';
 import { excerpt, type Machine, type Origin, Process, type World } from '../world.ts';
-import type { Ownership } from './ownership.ts';
 import { Backlog, type Clock, Refusal, type Request, type Server, type Session } from './server.ts';
 
 /** How long a request may take before the server is asked whether it is blocked. */
@@ -61,7 +60,11 @@ export class Bridge {
   }
 
   /** The code can connect once this has succeeded. */
-  reset(commands: string, named: Set<string>, ownership: Ownership | undefined): Promise<void> {
+  reset(
+    commands: string,
+    named: Set<string>,
+    guard: (reset: () => Promise<void>) => Promise<void>,
+  ): Promise<void> {
     const { control, recording, scheduler, program } = this.#world.parts;
     const hasFirstSteps = program.hasFirstSteps === true;
     const dividesCommits = (): boolean => scheduler.isChoosing && !hasFirstSteps;
@@ -102,7 +105,7 @@ export class Bridge {
           ),
         );
       const outcome = control.outside(() =>
-        (ownership?.guard(reset) ?? reset()).then(
+        guard(reset).then(
           () => resolve,
           (cause) => (cause instanceof Refusal ? Promise.reject(cause) : () => fail(cause)),
         ),

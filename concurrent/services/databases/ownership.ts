@@ -1,6 +1,7 @@
 /**
- * Decides, before the first reset, whether a database is the test's own. A wrong URL must not cost anybody's data. If a
- * check itself leaves more data than would be admitted, it notes the amount in the user's cache folder for the next one.
+ * Decides, before the first reset, whether a database is the test's own. A wrong URL must not cost anybody's data. A database
+ * that was empty or `disposable` gets a mark. If a check leaves more data than would be admitted, it notes the amount in the
+ * user's cache folder for the next one.
  */
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -10,7 +11,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { realProcess } from '../../control/real-process.ts';
 import { show } from '../../data.ts';
-import { showAddress } from '../network.ts';
+import { type Address, showAddress } from '../network.ts';
 import type { Server } from './server.ts';
 
 /** The rows or keys that the last run of a test may have left. */
@@ -21,11 +22,24 @@ const closingMillis = 300;
 const testWords = /\b(tests?|testing|testdb|lockstep)\b/i;
 const workWords = /\b(dev|development|prod|production|staging|live)\b/i;
 
+const wordsOf = (name: string): string => name.replace(/[_\d]|(?<=[a-z])(?=[A-Z])/g, ' ');
+
+export const isNamedForWork = (database: string): boolean => workWords.test(wordsOf(database));
+
+interface Inspection {
+  readonly size: number;
+  readonly identity: string;
+  readonly isMarked: boolean;
+  readonly isShared: boolean;
+  readonly objection: string | undefined;
+}
+
 export class Ownership {
   readonly #server: Server;
   readonly #note: string;
   #admission: Promise<void> | undefined;
   #isAdmitted = false;
+  #deservesMark = false;
 
   constructor(server: Server) {
     const id = createHash('sha256').update(`${showAddress(server.address)}/${server.database}`);
@@ -35,82 +49,101 @@ export class Ownership {
   }
 
   /** Calls `reset`, or rejects if the database looked like somebody's work when the check began. */
-  async guard(reset: () => Promise<void>): Promise<void> {
+  async guard(reset: () => Promise<void>, isDisposable: boolean): Promise<void> {
+    this.#deservesMark ||= isDisposable;
+    if (isDisposable) return reset();
     this.#admission ??= this.#admit();
     await this.#admission;
     await reset();
     if (this.#isAdmitted) return;
     this.#isAdmitted = true;
     // The check may be interrupted before its end.
-    await this.noteLeftovers();
+    await this.#noteLeftovers();
   }
 
-  /** It ignores errors: without the note, the next check at worst asks for the option `disposable`. */
-  async noteLeftovers(): Promise<void> {
+  /** Ends the check. It ignores errors: without mark and note, the next check at worst asks for the option `disposable`. */
+  async leave(): Promise<void> {
+    if (this.#deservesMark) await this.#server.mark().catch(() => {});
+    await this.#noteLeftovers();
+  }
+
+  async #noteLeftovers(): Promise<void> {
     if (!this.#isAdmitted) return;
     try {
-      const { size, objection } = await this.#inspect();
+      const { size, identity, objection } = await this.#inspect();
       if (objection === undefined) return await rm(this.#note, { force: true });
       await mkdir(dirname(this.#note), { recursive: true });
-      await writeFile(this.#note, String(size));
+      await writeFile(this.#note, `${size}\n${identity}`);
     } catch {}
   }
 
   async #admit(): Promise<void> {
     const first = await this.#inspect();
-    if (first.objection === undefined) return;
-    const left = await readFile(this.#note, 'utf8').then(Number, () => Number.NaN);
-    // Beside large fixtures, other tests may have added or removed a few rows.
-    const tolerance = left > leftoversMax && !first.isShared ? leftoversMax : 0;
-    if (Math.abs(first.size - left) <= tolerance) return;
-    await sleep(closingMillis);
-    const { objection } = await this.#inspect();
-    if (objection === undefined) return;
-    const { database, address } = this.#server;
-    throw new Error(
-      `database ${show(database)} at ${showAddress(address)} looks like somebody's work: ${objection}. ` +
-        'Nothing was changed. If its data may be destroyed, give env.database the option disposable: true.',
-    );
+    if (first.objection !== undefined && !(await this.#hasOnlyLeftovers(first))) {
+      await sleep(closingMillis);
+      const { objection } = await this.#inspect();
+      const { database, address } = this.#server;
+      if (objection !== undefined)
+        throw new Error(
+          `database ${show(database)} at ${showAddress(address)} looks like somebody's work: ${objection}. ` +
+            'Nothing was changed. If its data may be destroyed, give env.database the option disposable: true.',
+        );
+    }
+    this.#deservesMark ||=
+      first.isMarked ||
+      (first.size === 0 && !first.isShared && !isNamedForWork(this.#server.database));
   }
 
-  async #inspect(): Promise<{ size: number; isShared: boolean; objection: string | undefined }> {
-    const { size, unit, clientPorts } = await this.#server.usage();
-    const name = this.#server.database.replace(/[_\d]|(?<=[a-z])(?=[A-Z])/g, ' ');
-    const [isLarge, isShared] = [size > leftoversMax, this.#hasOtherClient(clientPorts)];
-    const isWork = testWords.test(name)
-      ? isLarge && isShared
-      : isLarge || (size > 0 && (isShared || workWords.test(name)));
+  /** An older note has no identity. */
+  async #hasOnlyLeftovers({ size, identity, isShared }: Inspection): Promise<boolean> {
+    const note = await readFile(this.#note, 'utf8').catch(() => '');
+    const [, left = Number.NaN, noted = identity] = /^(\d+)(?:\n(.*))?$/s.exec(note) ?? [];
+    // Beside large fixtures, other tests may have added or removed a few rows.
+    const tolerance = Number(left) > leftoversMax && !isShared ? leftoversMax : 0;
+    return noted === identity && Math.abs(size - Number(left)) <= tolerance;
+  }
+
+  async #inspect(): Promise<Inspection> {
+    const { database, address } = this.#server;
+    const { size, unit, clientPorts, identity, isMarked } = await this.#server.usage();
+    const isLarge = size > leftoversMax;
+    const isShared = hasOtherClient(address, clientPorts);
+    const isForTests = isMarked || testWords.test(wordsOf(database));
+    const isWork = isNamedForWork(database)
+      ? size > 0
+      : isForTests
+        ? isLarge && isShared
+        : isLarge || (size > 0 && isShared);
     const amount = isLarge ? `more than ${leftoversMax}` : size;
     const sign = isShared
       ? ', and another program is connected'
-      : isLarge
-        ? ''
-        : ', and its name is not that of a test database';
+      : isNamedForWork(database)
+        ? ', and its name is not that of a test database'
+        : '';
     const objection = `it has ${amount} ${unit}${size === 1 ? '' : 's'}${sign}`;
-    return { size, isShared, objection: isWork ? objection : undefined };
+    return { size, identity, isMarked, isShared, objection: isWork ? objection : undefined };
   }
+}
 
-  /** A server in a container, or on a Unix socket, sees none of our ports, and PostgreSQL hides those of other users. These can only be counted. */
-  #hasOtherClient(clientPorts: readonly number[]): boolean {
-    const own = this.#ownPorts();
-    const others = clientPorts.filter((port) => !own.includes(port));
-    const seesOurPorts = others.length < clientPorts.length;
-    return (seesOurPorts && others.some((port) => port > 0)) || clientPorts.length > own.length;
-  }
+/** A server in a container, or on a Unix socket, sees none of our ports, and PostgreSQL hides those of other users. These can only be counted. */
+export function hasOtherClient(server: Address, clientPorts: readonly number[]): boolean {
+  const own = ownPorts(server);
+  const others = clientPorts.filter((port) => !own.includes(port));
+  const seesOurPorts = others.length < clientPorts.length;
+  return (seesOurPorts && others.some((port) => port > 0)) || clientPorts.length > own.length;
+}
 
-  /** Those of this process's connections to the server, such as that of the test's migrations. */
-  #ownPorts(): readonly (number | undefined)[] {
-    const { port } = this.#server.address;
-    const handles: (Partial<Socket> & { fd?: number })[] = Reflect.get(
-      realProcess,
-      '_getActiveHandles',
-    )();
-    return handles
-      .filter(({ remotePort, readyState, fd }) =>
-        port.startsWith('tcp ')
-          ? port === `tcp ${remotePort}`
-          : readyState === 'open' && remotePort === undefined && fd === undefined,
-      )
-      .map(({ localPort }) => localPort);
-  }
+/** Those of this process's connections to the server, such as that of the test's migrations. */
+function ownPorts({ port }: Address): readonly (number | undefined)[] {
+  const handles: (Partial<Socket> & { fd?: number })[] = Reflect.get(
+    realProcess,
+    '_getActiveHandles',
+  )();
+  return handles
+    .filter(({ remotePort, readyState, fd }) =>
+      port.startsWith('tcp ')
+        ? port === `tcp ${remotePort}`
+        : readyState === 'open' && remotePort === undefined && fd === undefined,
+    )
+    .map(({ localPort }) => localPort);
 }

@@ -36,6 +36,15 @@ export function withSql(message: Buffer, rewrite: (sql: string) => string): Buff
   return encode(typeOf(message), parts.with(at, rewrite(parts[at]!)).join('\0'));
 }
 
+/** The user and the database of a StartupMessage of version 3, or `undefined` for other bytes. */
+export function startupOf(bytes: Buffer): { user: string; database: string } | undefined {
+  if (bytes.length < 8 || bytes.readUInt32BE(0) !== bytes.length || bytes.readUInt16BE(4) !== 3)
+    return undefined;
+  const pairs = bytes.toString('utf8', 8).matchAll(/([^\0]+)\0([^\0]*)\0/g);
+  const { user, database } = Object.fromEntries([...pairs].map((pair) => pair.slice(1)));
+  return user === undefined ? undefined : { user, database: database || user };
+}
+
 /** Only the first messages of a client have no type. They begin with the high byte of their length, which is 0. */
 export function* messagesOf(backlog: Backlog): Generator<Buffer> {
   for (let { bytes } = backlog; bytes.length >= 5; { bytes } = backlog) {

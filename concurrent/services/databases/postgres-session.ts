@@ -9,6 +9,7 @@ import {
   encode,
   extendedQuery,
   messagesOf,
+  startupOf,
   stringsOf,
   sync,
   typeOf,
@@ -257,9 +258,8 @@ export class PostgresSession extends Session {
   /** The server looks for a deadlock after a second. Only a superuser may shorten that. */
   #startup(message: Buffer): Buffer {
     if (message.readInt32BE(4) === cancelRequest) return message;
-    const pairs = message.toString('utf8', 8).matchAll(/([^\0]+)\0([^\0]*)\0/g);
-    const { user = '', database } = Object.fromEntries([...pairs].map((pair) => pair.slice(1)));
-    requireNamed(this.#run.named, database || user);
+    const { user = '', database = '' } = startupOf(message) ?? {};
+    requireNamed(this.#run.named, database);
     if (user !== this.#settings.superuser) return message;
     const longer = Buffer.concat([
       message.subarray(0, -1),

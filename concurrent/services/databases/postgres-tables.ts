@@ -14,18 +14,20 @@ interface Table {
 const deferLock = "hashtext('lockstep_sequences')";
 /** Counting stops here, so that a wrong URL does not scan a large database. */
 const countedRowsMax = 1_000_000;
+const searchedRowsMax = 10_000;
 /** The tables in which migration tools list what they have applied. */
 const migrationLogs =
   /(^|\.)"?(_*((knex|prisma|drizzle|kysely|schema|mikro_orm|typeorm)_|pg)?migrations?(_lock)?|flyway_schema_history|databasechangelog(lock)?|sequelizemeta)"?$/i;
 
 /** Without the tables of the system and of extensions. */
-const tablesQuery = `select c.oid::regclass::text as name,
+const relationsQuery = (kinds: string): string => `select c.oid::regclass::text as name,
     has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and not row_security_active(c.oid) as "isReadable",
     greatest(reltuples, pg_stat_get_live_tuples(c.oid))::float8 as estimate
   from pg_class c join pg_namespace n on n.oid = relnamespace
-  where relkind = 'r' and nspname !~ '^(pg_|information_schema$)'
+  where relkind ~ '[${kinds}]' and nspname !~ '^(pg_|information_schema$)'
     and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e')
   order by 1`;
+const tablesQuery = relationsQuery('r');
 
 /** For each foreign key: SQL that adds the row to which the row `t` refers. A generated id cannot be compared, but that row can. */
 const referencesQuery = `select conrelid::regclass::text as name,
@@ -36,14 +38,46 @@ const referencesQuery = `select conrelid::regclass::text as name,
     and has_table_privilege(confrelid, 'select') and t.attcollation = r.attcollation
   group by conrelid, conname, confrelid`;
 
-export async function countRows(admin: Client): Promise<number> {
+async function countIn(admin: Client, kinds: string): Promise<number> {
+  const { rows } = await admin.query<Table>(relationsQuery(kinds));
   let total = 0;
-  for (const { name, isReadable, estimate } of (await admin.query<Table>(tablesQuery)).rows) {
+  for (const { name, isReadable, estimate } of rows) {
     if (migrationLogs.test(name) || total >= countedRowsMax) continue;
     const count = `select count(*)::int from (select from only ${name} limit ${countedRowsMax}) t`;
-    total += isReadable ? (await admin.query(count)).rows[0].count : estimate;
+    // The server of a foreign table may be down, and a view may not be populated.
+    const counted =
+      isReadable &&
+      (await admin
+        .query(count)
+        .catch((error) => (kinds === 'r' ? Promise.reject(error) : undefined)));
+    total += counted ? counted.rows[0].count : estimate;
   }
   return total;
+}
+
+/** Foreign tables and large objects count too. Materialized views mostly repeat rows, so they count only if they have more. */
+export async function countRows(admin: Client): Promise<number> {
+  const { rows } = await admin.query('select count(*)::int from pg_largeobject_metadata');
+  const own = rows[0].count + (await countIn(admin, 'r')) + (await countIn(admin, 'f'));
+  return Math.max(own, await countIn(admin, 'm'));
+}
+
+/** Whether a row, or the bound of a partition, has a date of the real year or its neighbours. Dates around the virtual start do not count. */
+export async function hasRealDates(admin: Client): Promise<boolean> {
+  const year = new Date().getUTCFullYear();
+  const years = `\\m(?!2029-12|2030-01)(${year - 1}|${year}|${year + 1})`;
+  const { rows } = await admin.query<Table>(tablesQuery);
+  const searches = [
+    `select from pg_class where pg_get_expr(relpartbound, oid) ~ '${years}'`,
+    ...rows
+      .filter(({ name, isReadable }) => isReadable && !migrationLogs.test(name))
+      .map(
+        ({ name }) =>
+          `select from (select to_jsonb(t.*)::text as json from only ${name} t limit ${searchedRowsMax}) r where json ~ '${years}-\\d\\d-\\d\\d'`,
+      ),
+  ];
+  for (const search of searches) if ((await admin.query(`${search} limit 1`)).rowCount) return true;
+  return false;
 }
 
 /** A number with more digits than a double holds stays a text. */

@@ -2,8 +2,9 @@
 import type { Client } from 'pg';
 import { nodeRequire } from '../../control/real-process.ts';
 import { PostgresClock } from './postgres-clock.ts';
+import { readMark, writeMark } from './postgres-mark.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
-import { countRows, markSequences, readTables } from './postgres-tables.ts';
+import { countRows, hasRealDates, markSequences, readTables } from './postgres-tables.ts';
 import type { RunContext, Server, Session } from './server.ts';
 
 /** `pg` is an optional peer dependency. */
@@ -72,13 +73,13 @@ const proceduresQuery = `select prosrc from pg_proc where prokind = 'p' and lowe
 const connectionsQuery = `select client_port from pg_stat_activity where datname = current_database() and usesysid is not null
   and coalesce(backend_type, 'client backend') = 'client backend'`;
 
-export function openPostgres(url: string): Server {
+export function openPostgres(url: string, hasRealClock: boolean): Server {
   const admin = clientFor(url);
   const { host, port, database = '' } = admin;
   const address = host.startsWith('/')
     ? { host: 'localhost', port: `${host}/.s.PGSQL.${port}` }
     : { host, port: `tcp ${port}` };
-  const clock = new PostgresClock(admin);
+  const clock = new PostgresClock(admin, hasRealClock);
   const settings: Settings = {
     clock,
     procedures: async (name) =>
@@ -107,8 +108,11 @@ export function openPostgres(url: string): Server {
         size: await countRows(admin),
         unit: 'row',
         clientPorts: rows.map((row) => row.client_port ?? 0),
+        ...(await readMark(admin)),
       };
     },
+    mark: () => writeMark(admin),
+    hasRealDates: async () => clock.isUsed && hasRealDates(admin),
     get realTimeout() {
       return settings.realTimeout;
     },

@@ -2,7 +2,7 @@
  * Puts the expiry of Redis keys on the virtual clock. A key's deadline is stored as its virtual time plus three centuries,
  * so the server never removes it, and a virtual timer does. Scripts set deadlines too, so the translation is in Lua.
  */
-import { scriptGuard } from './redis-scope.ts';
+import { type Scope, scriptGuard } from './redis-scope.ts';
 import { stamping, streamCommands } from './redis-streams.ts';
 import type { Word } from './resp.ts';
 import type { RunContext } from './server.ts';
@@ -10,7 +10,7 @@ import type { RunContext } from './server.ts';
 export const offsetMillis = 1e13;
 
 /** Shadows `redis` in a script. The last argument is the virtual time. It is one line, so errors keep their line numbers. */
-const prelude = (named: Iterable<string>, words: readonly Word[]): string =>
+const prelude = (scope: Scope, words: readonly Word[]): string =>
   `
 local redis = (function(real, now)
   local units = { EX = 1000, PX = 1, EXAT = 1000, PXAT = 1 }
@@ -26,7 +26,7 @@ local redis = (function(real, now)
   local function translated(call) return function(...)
     local words = { ... }
     local name = string.upper(words[1])
-    ${scriptGuard(named)}
+    ${scriptGuard(scope)}
     if streams[name] and #words > 4 then return streams[name](call, words) end
     if name == 'TIME' then return { tostring(math.floor(now / 1000)), tostring(now % 1000 * 1000) } end
     if queries[name] and #words == 2 then
@@ -62,13 +62,13 @@ const timedCommands: readonly (readonly [RegExp, number, number])[] = [
 export function timed(
   name: string,
   words: readonly Word[],
-  { clock, named }: RunContext,
+  run: RunContext & Scope,
 ): readonly Word[] | undefined {
-  const now = clock.now();
+  const now = run.clock.now();
   if (/^EVAL(_RO)?$/.test(name))
     return [
       name,
-      String(words[1]).replace(/^(#!.*\n)?/, (first) => first + prelude(named, words)),
+      String(words[1]).replace(/^(#!.*\n)?/, (first) => first + prelude(run, words)),
       ...words.slice(2),
       now,
     ];
@@ -76,25 +76,25 @@ export function timed(
     ([names, least, most]) => names.test(name) && words.length >= least && words.length <= most,
   );
   return isTimed
-    ? ['EVAL', `${prelude(named, words)} return redis.pcall(unpack(ARGV))`, 0, ...words, now]
+    ? ['EVAL', `${prelude(run, words)} return redis.pcall(unpack(ARGV))`, 0, ...words, now]
     : undefined;
 }
 
 const expiry = `
-local real, now, result = redis, tonumber(ARGV[1]), { 0 }
+local real, now, result = redis, tonumber(ARGV[1]), { 0, '' }
 ${stamping}
 for at = 2, #ARGV do
   redis.pcall('SELECT', ARGV[at])
   for _, key in ipairs(redis.call('KEYS', '*')) do
     local time = redis.call('PEXPIRETIME', key) - ${offsetMillis}
-    if time > now and (result[1] == 0 or time < result[1]) then result[1] = time end
+    if time > now and (result[1] == 0 or time < result[1]) then result[1], result[2] = time, key end
     if time > 0 and time <= now then table.insert(result, { ARGV[at], key }) end
     if redis.call('TYPE', key).ok == 'stream' then stampDeliveries(key) end
   end
 end
 return result`;
 
-/** Dates new deliveries, and answers with the next deadline or 0, and then the database and name of each key that is due. Keys with a real deadline stay. */
+/** Dates new deliveries, and answers with the next deadline or 0, its key, and then the database and name of each key that is due. Keys with a real deadline stay. */
 export function findDue(now: number, databases: Iterable<string>): readonly Word[] {
   return ['EVAL', expiry, 0, now, ...databases];
 }

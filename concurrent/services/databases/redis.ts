@@ -1,270 +1,177 @@
 /** A real Redis server, from version 7 on. A connection of Lockstep's own resets the data, expires keys and ends blocking commands. */
 import { isUtf8 } from 'node:buffer';
-import { createHash } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Address } from '../network.ts';
-import { excerpt } from '../world.ts';
-import { databaseOf, databasesOf, stoppedScript } from './redis-scope.ts';
+import { Expiry } from './redis-expiry.ts';
+import { clientPortsOf, eventsSetting, Neighbours, stoppedMessage } from './redis-neighbours.ts';
+import { commandsOf } from './redis-reset.ts';
+import { databaseOf, databasesOf } from './redis-scope.ts';
+import { flushAll, RedisSession, type Run } from './redis-session.ts';
 import { dumpScript, tablesOf } from './redis-tables.ts';
-import { findDue, timed, timeoutOf } from './redis-time.ts';
-import { encode, type Message, Reader, type Word } from './resp.ts';
-import {
-  type Backlog,
-  Refusal,
-  type Request,
-  type RunContext,
-  requireNamed,
-  type Server,
-  Session,
-} from './server.ts';
+import { timed } from './redis-time.ts';
+import type { Word } from './resp.ts';
+import { Refusal, requireNamed, type Server } from './server.ts';
 
-const handshakes = /^(HELLO|AUTH|CLIENT|INFO|SELECT|QUIT)$/;
-/** These read the real clock, or do not have one answer for each request. */
-const unsupported =
-  /^(FCALL|HP?EXPIRE|H[GS]ETEX|MONITOR|P?SYNC|WAIT|MIGRATE|OBJECT IDLETIME|XINFO CONSUMERS|REPLICAOF|SLAVEOF|CLIENT (REPLY|PAUSE))/i;
-/** A deadline that passes within its own command would delete the key without the event. */
-const shortDeadlineMillis = 10;
-const marker = 'lockstep-poll';
+/** The mark of a test's database. It is absent during a check, so the code never sees it. */
+const markKey = 'lockstep:disposable';
 
-/** What the sessions of one run share. */
-interface Run extends RunContext {
-  readonly admin: RedisSession;
-  /** By their hashes. Each run starts with an empty script cache. */
-  readonly scripts: Map<string, Word>;
-  /** A database that a script was kept from using. */
-  strayedTo?: string | undefined;
-  hasNewDeadlines: boolean;
-}
+/** The sessions of a run on one server, by the set of its named databases. */
+const sessionsOf = new WeakMap<object, Set<RedisSession>>();
 
-/** FLUSHALL, for the named databases only. */
-function flushAll({ named }: Run): readonly Word[] {
-  const script =
-    "for _, one in ipairs(ARGV) do redis.call('SELECT', one) redis.call('FLUSHDB') end return { ok = 'OK' }";
-  return ['EVAL', script, 0, ...named];
-}
-
-class RedisSession extends Session {
+class RedisServer implements Server {
+  readonly name = 'redis';
+  readonly address: Server['address'];
+  readonly database: string;
   readonly #url: URL;
-  readonly #run: () => Run;
-  readonly #requests = new Reader();
-  readonly #answers = new Reader();
-  #last: Message | undefined;
-  /** The selected database. A SELECT within MULTI may be discarded, so it does not count. */
-  #database = '0';
-  #selecting: string | undefined;
-  #hasScripts = false;
-  #isSubscriber = false;
-  #isPolling = false;
-  #isInTransaction = false;
-  #cancelTimeout: (() => void) | undefined;
+  readonly #admin: RedisSession;
+  readonly #neighbours: Neighbours;
+  /** Resolves to the server's section of INFO. */
+  readonly #ready: Promise<string>;
+  /** The further databases that the code selects, if the URL names none. Each was empty, and is emptied again. */
+  readonly #borrowed = new Set<string>();
+  /** The setting for keyspace events, if the test changes it. */
+  #events: string | undefined;
+  #run: Run | undefined;
 
-  constructor(address: Address, url: URL, run: () => Run) {
-    super(address);
+  constructor(url: URL) {
+    this.address = { host: url.hostname.replace(/[[\]]/g, ''), port: `tcp ${url.port || 6379}` };
+    this.database = databaseOf(url) ?? '0';
     this.#url = url;
-    this.#run = run;
-  }
-
-  /** A command of Lockstep's own. Throws if it fails. */
-  async ask(...words: readonly Word[]): Promise<readonly string[]> {
-    this.send(encode(words));
-    await this.idle();
-    if (this.isClosed) throw this.error ?? new Error('the server closed the connection');
-    if (this.output.pop()?.[0] === '-'.charCodeAt(0)) throw new Error(String(this.#last!.words));
-    return this.#last!.words.map(String);
-  }
-
-  /** The last answer, as bytes. */
-  get answer(): readonly Buffer[] {
-    return this.#last!.words;
-  }
-
-  async logIn(): Promise<void> {
-    const { username, password } = this.#url;
-    if (password)
-      await this.ask('AUTH', ...[username || 'default', password].map(decodeURIComponent));
-    this.id = Number(await this.ask('CLIENT', 'ID'));
-  }
-
-  split(backlog: Backlog): readonly Request[] {
-    return [...this.#requests.messages(backlog)].map(({ bytes, words }) => {
-      const name = String(words[0]).toUpperCase();
-      const shown = words
-        .slice(name.startsWith('EVAL') ? 3 : 1, 12)
-        .map((word) => excerpt(word, 20));
-      const text = excerpt([name, ...shown].join(' '));
-      const start = async (): Promise<void> => {
-        const setsIdleTime =
-          name === 'XCLAIM' && words.slice(5).some((word) => /^(idle|time)$/i.test(String(word)));
-        if (unsupported.test(text) || setsIdleTime || bytes[0] !== '*'.charCodeAt(0))
-          throw new Refusal('this command is not simulated');
-        if (this.id === 0) await this.logIn();
-        this.#isSubscriber ||= /^(\w*SUBSCRIBE|CLIENT TRACKING)/i.test(text);
-        this.#start(name, words);
-      };
-      return { text: handshakes.test(name) ? undefined : text, start };
+    const admin = new RedisSession(this.address, url, () => this.#run!);
+    const ask = (...words: readonly Word[]): Promise<readonly string[]> =>
+      admin.ask(...words).then(() => admin.answer.map((word) => word.toString('latin1')));
+    this.#admin = admin;
+    this.#neighbours = new Neighbours(ask, this.address);
+    this.#ready = admin.logIn().then(async () => {
+      const info = String(await admin.ask('INFO', 'server'));
+      if (/redis_version:[1-6]\./.test(info)) throw new Error('Redis 7 or later is needed');
+      return info;
     });
   }
 
-  poll(): void {
-    this.#isPolling = this.#isSubscriber && !this.#isInTransaction;
-    if (this.#isPolling) this.send(encode(['PING', marker]));
+  async usage(): ReturnType<Server['usage']> {
+    const info = await this.#ready;
+    await this.#admin.ask('SELECT', this.database);
+    const marks = Number(await this.#admin.ask('EXISTS', markKey));
+    return {
+      size: Number(await this.#admin.ask('DBSIZE')) - marks,
+      unit: 'key',
+      clientPorts: clientPortsOf(await this.#clientsOf(this.database)),
+      identity: String(info.match(/^(executable|config_file|tcp_port):.*/gm)),
+      isMarked: marks > 0,
+    };
   }
 
-  protected read(backlog: Backlog): void {
-    for (const message of this.#answers.messages(backlog)) {
-      const isMarker = this.#isPolling && String(message.words.at(-1)) === marker;
-      if (!isMarker) this.output.push(message.bytes);
-      if (isMarker) this.#isPolling = false;
-      else if (this.#isPolling || message.bytes[0] === '>'.charCodeAt(0)) continue;
-      else
-        this.result = message.words
-          .slice(0, 12)
-          .map((word) => excerpt(word))
-          .join(' ');
-      if (this.#hasScripts)
-        this.#run().strayedTo ??= stoppedScript.exec(message.bytes.toString('latin1'))?.[1];
-      if (this.#selecting !== undefined && this.result === 'OK') this.#database = this.#selecting;
-      this.#last = message;
-      this.#cancelTimeout?.();
-      this.complete();
-    }
+  async mark(): Promise<void> {
+    await this.#admin.ask('SELECT', this.database);
+    await this.#admin.ask('SET', markKey, 'Tests may reset this database.');
   }
 
-  #start(name: string, words: readonly Word[]): void {
-    const run = this.#run();
-    for (const used of databasesOf(name, words, this.#database)) requireNamed(run.named, used);
-    this.#selecting = name === 'SELECT' ? String(words[1]) : undefined;
-    this.#hasScripts ||= name.startsWith('EVAL');
-    if (name === 'RESET') this.#database = '0';
-    if (name === 'FLUSHALL') return this.send(encode(flushAll(run)));
-    if (name.startsWith('EVALSHA')) {
-      const script = run.scripts.get(String(words[1]).toLowerCase());
-      if (script !== undefined) return this.#start(name.replace('SHA', ''), words.with(1, script));
-      return this.send(encode(words.toSpliced(1, 1, '0'.repeat(40))));
-    }
-    const isLoad = name === 'SCRIPT' && /^load$/i.test(String(words[1]));
-    const script = name.startsWith('EVAL') ? words[1] : isLoad ? words[2] : undefined;
-    if (script !== undefined)
-      run.scripts.set(
-        createHash('sha1')
-          .update(script as Buffer)
-          .digest('hex'),
-        script,
+  async reset(commands: string, context: Parameters<Server['reset']>[1]): Promise<void> {
+    const admin = this.#admin;
+    const sessions = sessionsOf.get(context.named) ?? new Set();
+    sessionsOf.set(context.named, sessions);
+    const run: Run = {
+      ...context,
+      admin,
+      sessions,
+      scripts: new Map(),
+      expiry: new Expiry(admin, context),
+      admit: (name, words) => this.#admit(name, words, run),
+    };
+    this.#run = run;
+    await this.#ready;
+    for (const number of this.#borrowed) run.named.add(number);
+    await this.#emptyBorrowed();
+    await admin.ask('SELECT', this.database);
+    await admin.ask('DEL', markKey);
+    for (const words of commandsOf(commands)) {
+      const name = String(words[0]).toUpperCase();
+      await run.admit(name, words);
+      for (const used of databasesOf(name, words, this.database)) requireNamed(run.named, used);
+      if (/^(RESET|EVALSHA|FCALL)/.test(name)) throw new Refusal(`${name} is not simulated`);
+      // Each run has its own, empty script cache.
+      if (/^script flush$/i.test(words.slice(0, 2).join(' '))) continue;
+      await admin.ask(
+        ...(name === 'FLUSHALL' ? flushAll(run) : (timed(name, words, run) ?? words)),
       );
-    if (name === 'SCRIPT' && /^exists$/i.test(String(words[1])))
-      return this.send(
-        encode([
-          'EVAL',
-          `return {${words.slice(2).map((hash) => +run.scripts.has(String(hash)))}}`,
-          0,
-        ]),
-      );
-    if (/^(MULTI|EXEC|DISCARD|RESET)$/.test(name)) this.#isInTransaction = name === 'MULTI';
-    const translated = timed(name, words, run);
-    run.hasNewDeadlines ||= translated !== undefined || name === 'EXEC' || name === 'XREADGROUP';
-    this.result = '';
-    this.send(encode(translated ?? this.#withVirtualTimeout(name, words)));
-    // A subscription has one answer for each channel, and QUIT is complete when the connection has closed.
-    if (name.endsWith('SUBSCRIBE')) this.poll();
-    this.#isSubscriber ||= name === 'QUIT';
+    }
+    run.expiry.note('any');
   }
 
-  #withVirtualTimeout(name: string, words: readonly Word[]): readonly Word[] {
-    const { clock, admin } = this.#run();
-    const [at = 0, unit = 0] = timeoutOf(name, words) ?? [];
-    const millis = Math.ceil(Number(String(words[at])) * unit);
-    if (!(millis > 0)) return words;
-    this.#cancelTimeout = clock.at(
-      clock.now() + millis,
-      async () => void (await admin.ask('CLIENT', 'UNBLOCK', this.id)),
-    );
-    return words.with(at, 0);
+  connect(): RedisSession {
+    const session = new RedisSession(this.address, this.#url, () => this.#run!);
+    this.#run!.sessions.add(session);
+    return session;
+  }
+
+  async tables(): ReturnType<Server['tables']> {
+    const tables: [string, readonly unknown[]][] = [];
+    for (const number of [this.database, ...this.#borrowed]) {
+      await this.#admin.ask('EVAL', dumpScript, 0, number);
+      const words = this.#admin.answer.map((word) => word.toString(isUtf8(word) ? 'utf8' : 'hex'));
+      for (const [name, rows] of Object.entries(tablesOf(words)))
+        tables.push([number === this.database ? name : `database ${number} ${name}`, rows]);
+    }
+    return Object.fromEntries(tables);
+  }
+
+  async areBlocked(sessions: readonly { id: number }[]): Promise<boolean> {
+    if (sessions.some(({ id }) => id === 0)) return false;
+    const list = await this.#admin.ask('CLIENT', 'LIST', 'ID', ...sessions.map(({ id }) => id));
+    return String(list).match(/ flags=\w*b/g)?.length === sessions.length;
+  }
+
+  async afterRequest(): Promise<void> {
+    const run = this.#run;
+    if (run?.strayedTo !== undefined) requireNamed(run.named, run.strayedTo);
+    if (run?.hasStoppedMessage) throw new Refusal(stoppedMessage);
+    await run?.expiry.update();
+  }
+
+  kill({ id }: { id: number }): Promise<unknown> {
+    return this.#admin.ask('CLIENT', 'KILL', 'ID', id);
+  }
+
+  async restore(): Promise<void> {
+    await this.#emptyBorrowed();
+    if (this.#events !== undefined)
+      await this.#admin.ask('CONFIG', 'SET', eventsSetting, this.#events);
+  }
+
+  close(): void {
+    this.#admin.destroy();
+  }
+
+  async #admit(name: string, words: readonly Word[], run: Run): Promise<void> {
+    const number = String(words[1]);
+    if (name === 'SELECT' && !run.named.has(number) && (await this.#mayBorrow(number))) {
+      this.#borrowed.add(number);
+      run.named.add(number);
+    }
+    await this.#neighbours.admit(words, run);
+    const script = name.startsWith('EVALSHA') ? run.scripts.get(number.toLowerCase()) : '';
+    if (name.startsWith('EVAL') && /publish/i.test([script, ...words].join()))
+      run.reserved = await this.#neighbours.channels(run.sessions);
+    if (name === 'CONFIG' && /^set$/i.test(number))
+      this.#events ??= (await this.#admin.ask('CONFIG', 'GET', eventsSetting).catch(() => []))[1];
+  }
+
+  async #mayBorrow(number: string): Promise<boolean> {
+    if (databaseOf(this.#url) !== undefined || !/^[1-9]\d*$/.test(number)) return false;
+    if (String(await this.#admin.ask('INFO', 'keyspace')).includes(`db${number}:`)) return false;
+    const [, count] = await this.#admin.ask('CONFIG', 'GET', 'databases').catch(() => []);
+    return Number(number) < Number(count ?? 16) && (await this.#clientsOf(number)).length === 0;
+  }
+
+  async #emptyBorrowed(): Promise<void> {
+    if (this.#borrowed.size > 0) await this.#admin.ask(...flushAll({ named: this.#borrowed }));
+  }
+
+  async #clientsOf(number: string): Promise<readonly string[]> {
+    const clients = await this.#neighbours.clients('normal');
+    return clients.filter((line) => line.includes(` db=${number} `));
   }
 }
 
-/** Subscribers must get `expired` and no other event, so the key gets a short real deadline while events are off. */
-async function expire(admin: RedisSession, database: Word, key: Word): Promise<void> {
-  const setting = 'notify-keyspace-events';
-  await admin.ask('SELECT', database);
-  const [, events] = await admin.ask('CONFIG', 'GET', setting).catch(() => []);
-  if (events === '') return void (await admin.ask('DEL', key));
-  await admin.ask('MULTI');
-  if (events) await admin.ask('CONFIG', 'SET', setting, '');
-  await admin.ask('PEXPIRE', key, shortDeadlineMillis);
-  if (events) await admin.ask('CONFIG', 'SET', setting, events);
-  await admin.ask('EXEC');
-  while (Number(await admin.ask('EXISTS', key)) > 0) await sleep(shortDeadlineMillis);
-}
-
-export function openRedis(text: string): Server {
-  const url = new URL(text);
-  const address = { host: url.hostname.replace(/[[\]]/g, ''), port: `tcp ${url.port || 6379}` };
-  const database = databaseOf(url);
-  let run: Run;
-  let cancelExpiry: (() => void) | undefined;
-  const connect = (): RedisSession => new RedisSession(address, url, () => run);
-  const admin = connect();
-  const ready = admin.logIn().then(async () => {
-    if (/redis_version:[1-6]\./.test(String(await admin.ask('INFO', 'server'))))
-      throw new Error('Redis 7 or later is needed');
-  });
-  const expireKeys = async (): Promise<string | undefined> => {
-    const time = Number((await admin.ask(...findDue(run.clock.now(), run.named)))[0]);
-    const due = admin.answer.flatMap((key, at, all) =>
-      at > 0 && at % 2 === 0 ? [{ number: all[at - 1]!, key }] : [],
-    );
-    due.sort((a, b) => a.key.compare(b.key));
-    for (const { number, key } of due) await expire(admin, number, key);
-    const keys = due.map(({ key }) => key);
-    run.hasNewDeadlines = false;
-    cancelExpiry?.();
-    cancelExpiry = time === 0 ? undefined : run.clock.at(time, expireKeys);
-    return keys.length === 0 ? undefined : `${excerpt(keys.join(', '), 32)} expires`;
-  };
-  return {
-    name: 'redis',
-    address,
-    database,
-    async usage() {
-      await ready;
-      await admin.ask('SELECT', database);
-      const clients = String(await admin.ask('CLIENT', 'LIST', 'TYPE', 'normal'));
-      const clientPorts = clients
-        .split('\n')
-        .filter((line) => line.includes(` db=${database} `))
-        .map((line) => Number(/ addr=\S*:(\d+)/.exec(line)?.[1]));
-      return { size: Number(await admin.ask('DBSIZE')), unit: 'key', clientPorts };
-    },
-    async reset(commands, context) {
-      run = { ...context, admin, scripts: new Map(), hasNewDeadlines: false };
-      await ready;
-      await admin.ask('SELECT', database);
-      for (const line of commands.split(/[;\n]/).filter((one) => one.trim() !== '')) {
-        const words = line.trim().split(/\s+/);
-        const name = words[0]!.toUpperCase();
-        for (const used of databasesOf(name, words, database)) requireNamed(run.named, used);
-        if (/^(RESET|EVALSHA|FCALL)/.test(name)) throw new Refusal(`${name} is not simulated`);
-        await admin.ask(
-          ...(name === 'FLUSHALL' ? flushAll(run) : (timed(name, words, run) ?? words)),
-        );
-      }
-      run.hasNewDeadlines = true;
-    },
-    connect,
-    async tables() {
-      await admin.ask('EVAL', dumpScript, 0, database);
-      return tablesOf(admin.answer.map((word) => word.toString(isUtf8(word) ? 'utf8' : 'hex')));
-    },
-    async areBlocked(sessions) {
-      if (sessions.some(({ id }) => id === 0)) return false;
-      const list = await admin.ask('CLIENT', 'LIST', 'ID', ...sessions.map(({ id }) => id));
-      return String(list).match(/ flags=\w*b/g)?.length === sessions.length;
-    },
-    async afterRequest() {
-      if (run?.strayedTo !== undefined) requireNamed(run.named, run.strayedTo);
-      if (run?.hasNewDeadlines) await expireKeys();
-    },
-    kill: ({ id }) => admin.ask('CLIENT', 'KILL', 'ID', id),
-    close: () => admin.destroy(),
-  };
+export function openRedis(url: string): Server {
+  return new RedisServer(new URL(url));
 }

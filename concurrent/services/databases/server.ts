@@ -46,14 +46,26 @@ export function requireNamed(named: ReadonlySet<string>, database: string): void
   );
 }
 
+interface Usage {
+  readonly size: number;
+  readonly unit: 'row' | 'key';
+  /** Those of the database's connections, including Lockstep's. */
+  readonly clientPorts: readonly number[];
+  /** Tells this database from another one at the same address, as behind a tunnel. */
+  readonly identity: string;
+  readonly isMarked: boolean;
+}
+
 /** A server, for the length of a check. */
 export interface Server {
   readonly name: string;
   readonly address: Address;
   /** The database of the test's URL. */
   readonly database: string;
-  /** The amount of data in it, and its connections, including Lockstep's. This changes nothing. */
-  usage(): Promise<{ size: number; unit: 'row' | 'key'; clientPorts: readonly number[] }>;
+  /** This changes nothing. */
+  usage(): Promise<Usage>;
+  /** Writes into the database that it is a test's. */
+  mark(): Promise<void>;
   /** Why a blocked request may yet be answered in real time, if it may. */
   readonly realTimeout?: string | undefined;
   /** Begins a run, with the test's commands that clean the data. */
@@ -69,6 +81,8 @@ export interface Server {
   afterRequest?(): Promise<void>;
   /** Ends a session that is blocked. */
   kill(session: Session): Promise<unknown>;
+  /** Whether the code reads the virtual clock, and the data has dates of the real present. */
+  hasRealDates?(): Promise<boolean>;
   /** Undoes what Lockstep has installed on the server. */
   restore?(): Promise<void>;
   close(): void;

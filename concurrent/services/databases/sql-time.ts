@@ -30,14 +30,23 @@ function hasOneArgument(tokens: readonly Token[], open: number): boolean {
   return false;
 }
 
+/** A name before parentheses may also be that of a table, an index or a query. */
+function isCall(tokens: readonly Token[], at: number): boolean {
+  return (
+    tokens[at + 1]?.word === '(' &&
+    !/^(table|into|exists|references|with|recursive|view|copy)$/.test(tokens[at - 1]?.word ?? '')
+  );
+}
+
+/** A comment keeps a spelling that `onRealClock` could not derive, such as `pg_catalog.now`. */
+function twinOf(spelling: string, name: string): string {
+  return `${schema}.${name}${/^\w+$/.test(spelling) ? '' : `/*<${spelling}>*/`}`;
+}
+
 /** A use of the real clock that has no virtual twin. */
 function realReading(tokens: readonly Token[], at: number): string | undefined {
   const { word } = tokens[at]!;
-  const isCall =
-    tokens[at + 1]?.word === '(' &&
-    !/^(table|into|exists|references)$/.test(tokens[at - 1]?.word ?? '');
-  if (isCall && /^(timeofday|uuidv7|pg_sleep\w*)$/.test(word)) return `${word}()`;
-  if (isCall && word === 'age' && hasOneArgument(tokens, at + 1)) return 'age() with one argument';
+  if (isCall(tokens, at) && /^(timeofday|uuidv7|pg_sleep\w*)$/.test(word)) return `${word}()`;
   if (!/^'(now(\(\))?|today|tomorrow|yesterday)'$/.test(word)) return undefined;
   const around = [-1, 1, 2, 3].map((offset) => tokens[at + offset]?.word).join(' ');
   if (/: : (?!time|date)/.test(around)) return undefined;
@@ -77,10 +86,15 @@ export function onVirtualClock(
         (hasBody && (before === 'as' || head.startsWith('do'))) ||
         executes ||
         (isBody && startsAsSql.test(word));
+      const hasTwin =
+        word === 'age'
+          ? isCall(tokens, at) && hasOneArgument(tokens, at + 1)
+          : functions.test(word) && after === '(' && next === ')';
       if (real !== undefined) onReal(real);
-      else if (functions.test(word) && after === '(' && next === ')' && (isQualified || !isName))
-        replace(tokens[isQualified ? at - 2 : at]!, token, `${schema}.${text}`);
-      else if (Object.hasOwn(keywords, word) && !isName)
+      else if (hasTwin && (isQualified || !isName)) {
+        const first = tokens[isQualified ? at - 2 : at]!;
+        replace(first, token, twinOf(sql.slice(first.start, token.end), text));
+      } else if (Object.hasOwn(keywords, word) && !isName)
         replace(token, token, `${schema}.${text}${after === '(' ? '' : '()'}`);
       else if (isCode)
         replace(
@@ -96,16 +110,19 @@ export function onVirtualClock(
 function withinQuotes(text: string, rewrite: (code: string) => string): string {
   const { prefix, quote, code } = unquoted(text) ?? {};
   if (code === undefined) return text;
+  const rewritten = rewrite(code);
+  if (rewritten === code) return text;
+  const escaped = prefix && !text.slice(2, -1).includes("''") ? "\\'" : "''";
   return quote === "'"
-    ? `${prefix}'${rewrite(code).replaceAll("'", "''")}'`
-    : quote + rewrite(code) + quote;
+    ? `${prefix}'${rewritten.replaceAll("'", escaped)}'`
+    : quote + rewritten + quote;
 }
 
 /** The reverse, also for a definition as the server prints it. */
 export function onRealClock(sql: string): string {
   return sql.replace(
-    new RegExp(`\\b${schema}\\."?(\\w+)"?(\\(\\))?`, 'g'),
-    (_, name: string, call = '') =>
-      Object.hasOwn(keywords, name.toLowerCase()) ? name : name + call,
+    new RegExp(`\\b${schema}\\."?(\\w+)"?(?:/\\*<(.*?)>\\*/)?(\\(\\))?`, 'gs'),
+    (_, name: string, spelling = name, call = '') =>
+      Object.hasOwn(keywords, name.toLowerCase()) ? name : spelling + call,
   );
 }

@@ -1,0 +1,32 @@
+/**
+ * Refuses a parameter of a database's URL that Lockstep does not understand. Its own connection
+ * would ignore the parameter, and might then reset other data than the code's driver uses.
+ */
+import { show } from '../../data.ts';
+
+/** What `pg` applies, and the settings of other drivers that do not choose data. */
+const postgres =
+  /^(host|port|user|password|options|binary|client_encoding|(fallback_)?application_name|uselibpqcompat|ssl\w*|\w*timeout\w*|keepalives?\w*|channel_binding|gssencmode|target_session_attrs|connection_limit|pgbouncer|statement_cache_size|max_(idle_)?connection_lifetime|pool\w*|max|min|prepare|timezone|charset)$/i;
+const redis =
+  /^(db|family|protocol|\w*timeout|keepAlive|noDelay|connectionName|lazyConnect|maxRetriesPerRequest|disableClientInfo|(enable|auto)[A-Z]\w+)$/i;
+
+/** Throws TypeError. The message has no value but a schema's name, because one may be a password. */
+export function checkUrlParameters(url: string): void {
+  const parameters = new URLSearchParams(/\?([^#]*)/.exec(url)?.[1]);
+  const isRedis = url.startsWith('redis');
+  const [, searched = 'public'] =
+    /search_path=([^,\s]+)/.exec(parameters.get('options') ?? '') ?? [];
+  for (const [name, value] of parameters) {
+    if ((isRedis ? redis : postgres).test(name)) continue;
+    if (isRedis || name !== 'schema')
+      throw new TypeError(
+        `env.database does not understand the URL parameter ${show(name)}, so it might reset other data than the code uses. ` +
+          'Nothing was changed. Leave the parameter out of the URL of env.database.',
+      );
+    if (value !== searched)
+      throw new TypeError(
+        `pg ignores the URL parameter schema, so reset would change the schema ${show(searched)} instead of ${show(value)}. ` +
+          `Nothing was changed. Add &options=-csearch_path=${value} to the URL.`,
+      );
+  }
+}

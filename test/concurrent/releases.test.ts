@@ -1,0 +1,99 @@
+/**
+ * The examples and async tests of each release, unchanged, get the verdicts that they got then.
+ * They come from git, so this needs the whole history, and it is slow, so only the nightly job
+ * runs it. old-programs.test.ts is the quick part. After a release, add its commit here.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { JsonTestResults } from 'vitest/reporters';
+import { root } from '../../scripts/repository.ts';
+import { lockstep } from '../cli/command.ts';
+import { isNightly } from '../effort.ts';
+
+/** For each release that has `lockstep/concurrent`: the tests whose expectation was corrected since. */
+const releases: Readonly<Record<string, readonly string[]>> = {
+  '1a9120b16ede0d2804e1562afff33c408b9b9534': [
+    // It was `unknown`. A run now waits for that work.
+    'control.test.ts: work on the thread pool',
+  ],
+  '67767b68bdb9606be264352fcd5868264835e22b': [
+    // A crash closes an idle connection, as that of a real process does.
+    'hosts.test.ts: a crash stops timers and work, ends calls, and resets and refuses connections',
+  ],
+  '33524985ff79e74d46678e0733b355d5a1fad394': [
+    // These were `unknown`, and `ok` in the release before.
+    "postgres.test.ts: real time gives unknown: select age(timestamp '2001-01-01')",
+    'postgres.test.ts: real time gives unknown: insert into past values (now())',
+    'real-network.test.ts: Listening on b gives unknown',
+  ],
+};
+
+/** The examples that the async tests do not use: a command, and its exit code in every release that has the file. */
+const commands: readonly (readonly [string, number])[] = [
+  ['check examples/two-generals/TwoGenerals.tla', 12],
+  ['check examples/inductive-invariant/Voting.tla', 0],
+  ['replay examples/viewstamped-replication/model.ts', 0],
+];
+
+const timeout = 3_600_000;
+
+/** Fills the folder with the release's tests and examples, and with links to the present code. */
+function unpack(commit: string, folder: string): void {
+  if (spawnSync('git', ['cat-file', '-e', commit], { cwd: root }).status !== 0)
+    throw new Error(`This clone lacks the release ${commit}. Run git fetch --unshallow.`);
+  const archive = join(folder, 'release.tar');
+  execFileSync('git', ['archive', '-o', archive, commit, 'test/concurrent', 'examples'], {
+    cwd: root,
+  });
+  execFileSync('tar', ['-xf', archive], { cwd: folder });
+  for (const parent of ['', 'test'])
+    for (const name of readdirSync(join(root, parent)))
+      if (name !== '.git' && !existsSync(join(folder, parent, name)))
+        symlinkSync(join(root, parent, name), join(folder, parent, name));
+}
+
+describe.runIf(isNightly).each(Object.entries(releases))('the release %s', (commit, corrected) => {
+  let folder = '';
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), 'lockstep-release-'));
+    unpack(commit, folder);
+  });
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  test('passes its async tests', { timeout }, () => {
+    const results = join(folder, 'results.json');
+    const vitest = join(root, 'node_modules/vitest/vitest.mjs');
+    const args = ['run', '--root', folder, '--dir', 'test/concurrent', '--maxWorkers', '1'];
+    const env = { ...process.env, CI: '1', NIGHTLY: '', UPDATE: '', RESULTS: results };
+    const { stderr } = spawnSync(process.execPath, [vitest, ...args], {
+      cwd: folder,
+      env,
+      timeout,
+      maxBuffer: 1 << 28,
+    });
+    expect(existsSync(results), String(stderr)).toBe(true);
+    const { testResults }: JsonTestResults = JSON.parse(readFileSync(results, 'utf8'));
+    const failures = testResults.flatMap(({ name, message, assertionResults }) => [
+      ...(message ? [{ test: basename(name), message }] : []),
+      ...assertionResults
+        .filter(({ status }) => status === 'failed')
+        .map(({ title, failureMessages }) => ({
+          test: `${basename(name)}: ${title}`,
+          message: String(failureMessages),
+        })),
+    ]);
+    const files = readdirSync(join(folder, 'test/concurrent'));
+    expect(testResults).toHaveLength(files.filter((name) => name.endsWith('.test.ts')).length);
+    expect(failures.filter((one) => !corrected.includes(one.test))).toEqual([]);
+  });
+
+  test.for(commands)('%s exits with %i', async ([command, exitCode], { skip }) => {
+    const args = command.split(' ');
+    skip(!existsSync(join(folder, args[1]!)), 'the release has no such example');
+    const { status, stdout, stderr } = await lockstep(args, folder);
+    expect(status, stdout + stderr).toBe(exitCode);
+  });
+});

@@ -42,10 +42,10 @@ export async function openOracles(test: Test): Promise<Oracles> {
       if (recording.trace.length > 0) recording.tried.add('spec');
       if (object && recording.history.some(({ outcome }) => outcome === 'ok'))
         recording.tried.add('object');
+      const ofHistory = object && checkHistory(recording, object);
+      if (ofHistory === undefined) recording.acceptedBy = object;
       return (
-        (object && checkHistory(recording, object)) ??
-        (open.size > 0 ? checkWaiting(recording, object) : recording.limit) ??
-        ofSpec
+        ofHistory ?? (open.size > 0 ? checkWaiting(recording, object) : recording.limit) ?? ofSpec
       );
     },
     mayWait: (recording) => checkWaiting(recording, objectOf(recording)) === undefined,

@@ -245,3 +245,24 @@ describe('driveBySpec', () => {
     expect(result).toEqual({ verdict: 'ok', runs: 7 });
   });
 });
+
+test('an ok says if the object could not have failed', async () => {
+  const create = (env: Env) => {
+    const rows = new Map<string, number>();
+    const get = async (key: string) => rows.get(key) ?? null;
+    const put = async (key: string, value: number) => void rows.set(key, value);
+    return env.wrap('db', { get, put });
+  };
+  const Store = class {
+    rows = new Map<string, number>();
+    get = (key: string) => this.rows.get(key);
+    put = (key: string, value: number) => void this.rows.set(key, value);
+  };
+  for (const object of [asStore.object, Store]) {
+    expect(await check({ create, object, calls: { put: asStore.calls.put } })).toMatchObject({
+      verdict: 'ok',
+      remarks: [expect.stringContaining('could not have failed')],
+    });
+    expect((await check({ create, object, calls: asStore.calls })).remarks).toBeUndefined();
+  }
+});

@@ -2,7 +2,6 @@
  * Stops what a host would do outside the simulation, before it takes effect: a child process, and `node:sqlite` on a file
  * that may have somebody's data. Both write the real disk without `node:fs`.
  */
-import { ChildProcess } from 'node:child_process';
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, resolve, sep } from 'node:path';
@@ -22,11 +21,7 @@ interface Sqlite {
 }
 
 /** Returns the functions that undo it. */
-export function stopRealEffects(
-  control: Control,
-  current: () => World | undefined,
-): readonly (() => void)[] {
-  const inHost: InHost = () => (control.owner?.process?.isHost ? current() : undefined);
+export function stopChildProcesses(control: Control, inHost: InHost): readonly (() => void)[] {
   const stop = (owner: object, key: string): (() => void) =>
     around(owner, key, (original) => {
       const world = inHost();
@@ -36,12 +31,12 @@ export function stopRealEffects(
         'It was not started, because it could change real files. Start it before the check, or give the host a stand-in.',
       );
     });
-  const sqlite = loadSqlite();
+  // The test runner may mock the module.
+  const { ChildProcess } = realProcess.getBuiltinModule('node:child_process');
   return [
     stop(ChildProcess.prototype, 'spawn'),
     stop(Reflect.get(realProcess, 'binding')('spawn_sync'), 'spawn'),
     ...('execve' in realProcess ? [stop(realProcess, 'execve')] : []),
-    ...(sqlite === undefined ? [] : guardSqlite(sqlite, control, inHost)),
   ];
 }
 
@@ -73,7 +68,9 @@ const isMemory = (file: string): boolean =>
 const opensFile = /(^|;)\s*(attach\b(?!\s*(database)?\s*'(:memory:)?')|vacuum\b[^;]*\binto\b)/i;
 
 /** Must be called before the test's `create` opens a file, or that file is not known to have been empty. */
-function guardSqlite(sqlite: Sqlite, control: Control, inHost: InHost): readonly (() => void)[] {
+export function guardSqlite(control: Control, inHost: InHost): readonly (() => void)[] {
+  const sqlite = loadSqlite();
+  if (sqlite === undefined) return [];
   const { DatabaseSync, StatementSync } = sqlite;
   const { prepare } = DatabaseSync.prototype;
   /** The file of each connection and statement. It is '' if they cannot change one. */
@@ -120,7 +117,9 @@ function guardSqlite(sqlite: Sqlite, control: Control, inHost: InHost): readonly
         around(DatabaseSync.prototype, key, (original, database: object, [sql]) => {
           if (control.owner === undefined) return original();
           const file = fileOf(database);
-          admit(typeof sql === 'string' && opensFile.test(sql) ? undefined : file);
+          if (inHost() !== undefined || !files.has(database))
+            admit(typeof sql === 'string' && opensFile.test(sql) ? undefined : file);
+          files.set(database, file);
           const result = original();
           if (key === 'prepare') files.set(result as object, file);
           return result;

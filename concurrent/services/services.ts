@@ -23,7 +23,7 @@ import { HostProcesses } from './host.ts';
 import { Programs } from './modules/programs.ts';
 import { isLoopback, Network } from './network.ts';
 import { divertProcess, endIdleProgram, programIo, setUpProcess } from './process-object.ts';
-import { stopRealEffects } from './real-effects.ts';
+import { guardSqlite, stopChildProcesses } from './real-effects.ts';
 import { SharedMemory } from './shared-memory.ts';
 import { Sockets } from './sockets.ts';
 import { divertUndici } from './undici.ts';
@@ -60,7 +60,13 @@ function sharedBy(control: Control): Shared {
     programIo(shared.current.world.process, name, () => ioSubstitute(shared.current!, name, args));
   control.onRelease(...divertProcess(control, () => shared.current));
   control.onRelease(...divertMethods(control, () => shared.current));
+  control.onRelease(...stopChildProcesses(control, () => hostWorld(control)));
   return shared;
+}
+
+/** The world of the current run, if the running code belongs to a host. */
+function hostWorld(control: Control): World | undefined {
+  return control.owner?.process?.isHost ? checks.get(control)?.current?.world : undefined;
 }
 
 /** The databases to which the code of each check has opened real connections. */
@@ -72,7 +78,7 @@ export function guardRealData(control: Control): void {
   reachedEarly.set(control, reached);
   control.onRelease(
     watchEarlyConnections(control, reached),
-    ...stopRealEffects(control, () => checks.get(control)?.current?.world),
+    ...guardSqlite(control, () => hostWorld(control)),
   );
 }
 

@@ -15,7 +15,8 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
-        with: { persist-credentials: false }
+        # test/concurrent/releases.test.ts reads the released commits.
+        with: { persist-credentials: false, fetch-depth: 0 }
       - uses: actions/setup-node@v5
         with: { node-version: 24, check-latest: true, cache: npm }
       - run: npm ci

@@ -52,6 +52,8 @@ export interface ProjectPaths {
    * `(address) => import(address)` from the test file.
    */
   readonly load?: (address: string) => Promise<object>;
+  /** Set by the command line if it has loaded the model from `model`, which replay and fuzz may then load again. */
+  readonly reloads?: boolean;
   /** Module texts that replace files in `specs`, by path. */
   readonly texts?: ReadonlyMap<string, string>;
   /** The files and environment variables that specifications may access. Default: none. */

@@ -72,7 +72,14 @@ export function ask(world: World, self: NodeId, handler: Handler): Answer {
     const message = 'the same input led to two different steps: not deterministic';
     throw new NondeterminismError(self, message);
   }
+  if (answer !== undefined && !isStep(answer))
+    throw new ProgramError(
+      self,
+      `returns ${keyOf(answer)}, and not { state, effects } or undefined`,
+    );
   for (const effect of answer?.effects ?? []) {
+    if (!Object.hasOwn(effectKinds, effect?.kind))
+      throw new ProgramError(self, `returns an effect of an unknown kind: ${keyOf(effect)}`);
     if (effect.kind === 'send' && !isJson(effect.message)) {
       throw new ProgramError(
         self,
@@ -81,6 +88,28 @@ export function ask(world: World, self: NodeId, handler: Handler): Answer {
     }
   }
   return plain(self, () => deepFreeze(answer));
+}
+
+/** The compiler keeps this table complete. */
+const effectKinds: Record<Effect['kind'], true> = {
+  persist: true,
+  send: true,
+  setTimer: true,
+  cancelTimer: true,
+  complete: true,
+  write: true,
+  truncate: true,
+  rename: true,
+  remove: true,
+  sync: true,
+  halt: true,
+};
+
+/** A step without effects may leave them out, but then has no other field in their place. */
+function isStep(answer: Step<unknown>): boolean {
+  if (typeof answer !== 'object' || answer === null) return false;
+  if (Array.isArray(answer.effects)) return true;
+  return Object.entries(answer).every(([name, value]) => name === 'state' || value == null);
 }
 
 function run(self: NodeId, program: Program<unknown>, now: Time, handler: Handler): Answer {

@@ -191,12 +191,21 @@ function replayLines(result: ReplayResult): readonly string[] {
   ];
   return [
     ...inLines(counts, margin),
+    ...limitLines(result),
     ...inLines(faults, margin),
     ...reachedLines(result),
     ...depthLines(result.depth, true).map(printable),
     ...timedLines(result.timed).map(printable),
     ...coverageLines(result),
     ...endLines(result),
+  ];
+}
+
+function limitLines({ limits }: ReplayResult): readonly string[] {
+  if (limits === undefined) return [];
+  const { eventsMax, crashesMax } = limits;
+  return [
+    `in each, up to ${plural(eventsMax, 'event')} (eventsMax) and ${plural(crashesMax, 'crash', 'crashes')} (crashesMax)`,
   ];
 }
 

@@ -12,7 +12,7 @@ import type { Feature } from '../replay/features.ts';
 import type { Account, AccountKind } from '../result/accounts.ts';
 import type { FuzzCounts } from '../result/fuzz-result.ts';
 import type { Progress } from '../result/result.ts';
-import { Ledger } from '../run/ledger.ts';
+import { type Auditor, Ledger } from '../run/ledger.ts';
 import { failingScenario } from '../run/play-scenario.ts';
 import { seedOf } from '../run/random.ts';
 import { stageOf } from '../run/stage.ts';
@@ -33,6 +33,8 @@ export interface FuzzJob {
 }
 
 export interface FuzzOptions extends FuzzJob, ReportOptions, Pick<FuzzerOptions, 'isSample'> {
+  /** Also looks for mistakes in the test itself. */
+  readonly audit?: Auditor;
   /** Awaited about ten times a second. The search ends if it gives false. */
   readonly mayContinue?: (progress: FuzzProgress) => boolean | Promise<boolean>;
 }
@@ -78,6 +80,7 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
     while (Math.max(counts.events, counts.runs) < events && fuzzer.effort < effortMax)
       yield fuzzer.next(mustCatchUp() ? catchingUp : undefined);
   }
+  ledger.auditor = options.audit;
   for (const _ of work()) {
     now = (performance.now() - begun) / 1000;
     if (fuzzer.failing !== undefined || now >= seconds) break;
@@ -94,8 +97,14 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
     states: [...states.values()],
     ...corpus,
   };
-  if (fuzzer.failing === undefined)
-    return { ...round, accounts: besideScenarios(ledger, model, spec) };
+  if (fuzzer.failing === undefined) {
+    const failure = await options.audit?.checkRestarts();
+    return {
+      ...round,
+      accounts: besideScenarios(ledger, model, spec),
+      ...(failure && { failure }),
+    };
+  }
   const { session, checks, run } = fuzzer.failing;
   activate(session.spec);
   return { ...round, failure: shrinkAndReport(session, checks, run, options) };

@@ -21,8 +21,8 @@ export function problemOf(result: unknown, check: string): string | undefined {
   return result === undefined ? undefined : failureOf(result, check);
 }
 
-/** The result of a predicate of `sometimes`. An absent field counts as false, and so can only make a run vacuous. */
-export function isReached(result: unknown, check: string): boolean {
+/** The result of `mayCrash` or of a predicate of `sometimes`. The accounts show one that is never true. */
+export function isTrue(result: unknown, check: string): boolean {
   if (result === true || !result) return result === true;
   throw refusal(result, check, 'true or false');
 }

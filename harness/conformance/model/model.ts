@@ -215,9 +215,9 @@ export interface Model extends ChecksBySetup {
   readonly soak?: SoakScope;
   /** For random replay: generous bounds, real network. */
   readonly replay: Scope & {
-    /** The number of random runs. */
+    /** The number of random runs. Default: 200, without a specification. */
     readonly histories: number;
-    /** The most events of a run before it settles. */
+    /** The most events of a run before it settles. Default: 100, without a specification. */
     readonly eventsMax: number;
     /**
      * The number of events after which a history stops settling, and `settled` is checked. Default: 1,000, plus two for
@@ -239,7 +239,7 @@ export interface Model extends ChecksBySetup {
     readonly variation?: Variation;
     /**
      * Must hold after the harness has healed partitions, restarted nodes and delivered all messages. Default: every
-     * call has been answered. Use `() => true` if a client may wait forever.
+     * call has been answered. It replaces that default, so calls that it lets stay open are named as not checked. Use `() => true` if a client may wait forever.
      */
     readonly settled?:
       | ((world: World, run: FinishedRun) => boolean | string | undefined)

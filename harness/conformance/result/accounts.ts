@@ -7,12 +7,17 @@ const zeroTexts = {
   formulas: (name) => `${name} cannot be checked step by step`,
   specification: (name) => `the mapping of ${name} saw only stuttering steps`,
   object: () => 'no operation completed',
+  requirements: () => 'the model has no requirement',
+  outputs: () => 'no client history could have failed',
   condition: (name) => `the condition '${name}' was never decided`,
   invariants: (name) => `'${name}' applied to no state or step`,
   stepProperties: (name) => `'${name}' applied to no state or step`,
   timed: (name) => `timed property "${name}" was never decided`,
   timerBounds: (name) => `no step set a timer "${name}"`,
   settled: () => 'no run was settled, so `settled` was never checked',
+  answers: () => '`settled` lets calls stay open',
+  fields: (name) => `a check reads the field \`${name}\`, which no state has`,
+  modules: () => 'the modules could not be loaded again',
   sometimes: (name) => `no run reached '${name}'`,
   scenarios: (name) => `the scenario '${name}' did not run`,
   fairness: () =>
@@ -39,6 +44,8 @@ export interface Account {
   readonly count: number;
   /** Whether a count of zero makes the verdict `vacuous`. Otherwise the check leaves it out by design, or it cannot apply. */
   readonly required: boolean;
+  /** The cause of a zero, where it is known. */
+  readonly why?: string;
 }
 
 export interface Accounted {
@@ -51,8 +58,9 @@ export function sumAccounts(...lists: readonly Accounted['accounts'][]): readonl
   for (const account of lists.flatMap((list) => list ?? [])) {
     const key = `${account.kind} ${account.name}`;
     const { count = 0, required = false } = sums.get(key) ?? {};
+    const { why, ...rest } = account;
     sums.set(key, {
-      ...account,
+      ...(why !== undefined && count === 0 ? account : rest),
       count: count + account.count,
       required: required || account.required,
     });
@@ -60,14 +68,24 @@ export function sumAccounts(...lists: readonly Accounted['accounts'][]): readonl
   return [...sums.values()];
 }
 
-export function zeroText({ kind, name }: Pick<Account, 'kind' | 'name'>): string {
-  return zeroTexts[kind](name);
+export function zeroText({ kind, name, why }: Pick<Account, 'kind' | 'name' | 'why'>): string {
+  return zeroTexts[kind](name) + (why === undefined ? '' : `: ${why}`);
 }
 
 /** The reasons for a `vacuous` verdict. */
 export function accountShortfalls(accounts: readonly Account[]): readonly string[] {
   return accounts.filter(({ required, count }) => required && count === 0).map(zeroText);
 }
+
+/** How the remark words the kinds that are no fields of the model. */
+const remarks: { readonly [Kind in AccountKind]?: (names: readonly string[]) => string } = {
+  formulas: (names) => names.join(', '),
+  requirements: () => 'states and outputs (the model has no requirement)',
+  outputs: () => 'outputs (no client history could have failed)',
+  answers: () => 'answers (`settled` lets calls stay open)',
+  fields: (names) => `fields that no state has (${names.join('; ')})`,
+  modules: () => 'module-level state (the model cannot be loaded twice)',
+};
 
 /** Longer lists of names are only counted. */
 const namesLengthMax = 60;
@@ -78,7 +96,8 @@ export function notCheckedRemark({ accounts = [] }: Accounted): string {
     const all = accounts.filter((account) => account.kind === kind);
     const names = all.filter(({ count }) => count === 0).map(({ name }) => name);
     if (names.length === 0) return [];
-    if (kind === 'formulas') return names;
+    const remark = remarks[kind as AccountKind];
+    if (remark !== undefined) return [remark(names)];
     if (names.length === all.length) return [kind];
     const which =
       names.length > 1 && names.join().length > namesLengthMax

@@ -28,6 +28,12 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
   timed: ({ timed }) => namesOf(timed),
   // Only checked runs count these.
   timerBounds: () => [],
+  // An audit opens these.
+  requirements: () => [],
+  outputs: () => [],
+  answers: () => [],
+  fields: () => [],
+  modules: () => [],
   settled: ({ replay }) => oneIf(replay.settled ?? replay.protocol.clients.length),
   sometimes: ({ sometimes = {} }) => Object.keys(sometimes).filter((name) => sometimes[name]),
   scenarios: ({ scenarios }) => namesOf(scenarios),

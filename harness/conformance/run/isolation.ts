@@ -8,7 +8,9 @@ import type {
   Transaction,
   TransactionalHistory,
 } from '../../consistency/transactions/transactions.ts';
+import type { VacuityCheck } from '../../consistency/vacuity/vacuity.ts';
 import { showValue } from '../../simulation/describe.ts';
+import type { World } from '../../simulation/world.ts';
 import type { Condition, ConditionVerdict } from '../model/condition.ts';
 import { InvalidModelError } from '../model/validation/invalid-model.ts';
 import { oneOf } from '../model/validation/rule.ts';
@@ -16,6 +18,11 @@ import { validated } from '../model/validation/validate.ts';
 import { toHistory } from './operations.ts';
 
 const levelRule = oneOf(Object.keys(transactionalLevels));
+
+const levels = new WeakMap<
+  Condition['judge'],
+  { readonly level: LevelName; readonly historyIn: (world: World) => TransactionalHistory }
+>();
 
 /**
  * The condition that the clients' transactions have an isolation level. Each value may be written to a key only once.
@@ -35,11 +42,25 @@ export function isolationLevel<Input, Output>(
     const given = accessesOf ? accessesOf(input as Input, output as Output) : echoed(input, output);
     return { ...call, accesses: checkedAccesses(given, call.outcome === 'ok') };
   };
-  return {
-    name: level,
-    judge: ({ world }) =>
-      checkIsolation(level, historyOf(toHistory(world.history).map(transactionOf))),
-  };
+  const historyIn = (world: World): TransactionalHistory =>
+    historyOf(toHistory(world.history).map(transactionOf));
+  const judge: Condition['judge'] = ({ world }) => checkIsolation(level, historyIn(world));
+  levels.set(judge, { level, historyIn });
+  return { name: level, judge };
+}
+
+/** Whether `isolationLevel` made this condition, which then reads only the client history. */
+export function isIsolationLevel({ judge }: Condition): boolean {
+  return levels.has(judge);
+}
+
+/** Adds the history of a world that such a condition has accepted. */
+export function addIsolation(vacuity: VacuityCheck, { judge }: Condition, world: World): void {
+  const known = levels.get(judge);
+  if (known === undefined) return;
+  vacuity.addTransactions(known.historyIn(world), (spoiled) =>
+    checkIsolation(known.level, spoiled),
+  );
 }
 
 /**

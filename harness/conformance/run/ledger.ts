@@ -8,6 +8,7 @@ import { timerKind } from '../model/common-properties.ts';
 import type { Model, Scope } from '../model/model.ts';
 import type { Account, AccountKind } from '../result/accounts.ts';
 import { accountShortfalls } from '../result/accounts.ts';
+import type { Failure } from '../result/result.ts';
 import {
   type Declaring,
   declared,
@@ -22,6 +23,14 @@ import { unlessThrown } from './what-if.ts';
 
 type Entry = { -readonly [Key in keyof Account]: Account[Key] };
 
+/** Looks for mistakes in the test itself. See unchecked/audit.ts. */
+export interface Auditor {
+  add(run: Run, model: Model): void;
+  accounts(): readonly Account[];
+  /** Called once, after a search without a failure. */
+  checkRestarts(): Promise<Failure | undefined>;
+}
+
 /** The runs in which a default fault that has not occurred is tested for being possible. The test runs handlers again. */
 const probedRunsMax = 3;
 
@@ -30,6 +39,8 @@ export class Ledger {
   readonly #models = new WeakSet<Declaring>();
   readonly #isSearch: boolean;
   #probedRuns = 0;
+  /** Sees every run that is added, also a failing one, and has accounts of its own. */
+  auditor: Auditor | undefined;
 
   /** A `search` of the replay scope must reach what the model declares. A `sample`, such as one run or a small scope, need not. */
   constructor(model: Declaring, extent: 'search' | 'sample') {
@@ -84,6 +95,7 @@ export class Ledger {
 
   /** `model` is the one that the run was checked with, in its variation. A failing run is not counted. */
   addRun(run: Run, model: Model): void {
+    this.auditor?.add(run, model);
     if (run.found !== undefined) return;
     const { world, rest, unjudged } = run;
     const { setting, down, restartSetting } = model.replay.variation ?? {};
@@ -113,7 +125,8 @@ export class Ledger {
   }
 
   total(): readonly Account[] {
-    return [...this.#entries.values()].map((entry) => ({ ...entry }));
+    const own = [...this.#entries.values()].map((entry) => ({ ...entry }));
+    return [...own, ...(this.auditor?.accounts() ?? [])];
   }
 
   #addSteps(run: Run, model: Model): void {
@@ -156,12 +169,16 @@ export class Ledger {
         if (effect.kind === 'setTimer') this.add('timerBounds', timerKind(effect.timer));
   }
 
-  /** An assumption on crashes may exclude all those of servers, while clients still crash. */
+  /** An assumption on crashes may exclude those of all servers, or by design those of one. */
   #addServerCrashes({ world }: Run, scope: Scope): void {
     const { downMax, mayCrash, faults, crashesMax, protocol, crashable = protocol.nodes } = scope;
     if (!(downMax || mayCrash) || !faults.includes('crash') || crashesMax === 0) return;
-    for (const node of crashable.filter((each) => !protocol.clients.includes(each)))
-      this.#open('faults', 'crash of a server', true).count += world.nodes.get(node)?.crashes ?? 0;
+    for (const node of crashable.filter((each) => !protocol.clients.includes(each))) {
+      const crashes = world.nodes.get(node)?.crashes ?? 0;
+      this.#open('faults', 'crash of a server', true).count += crashes;
+      if (mayCrash && world.nodes.has(node))
+        this.#open('faults', `crash of ${node}`, false).count += crashes;
+    }
   }
 
   /** A default fault is required once it was possible. */

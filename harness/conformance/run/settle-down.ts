@@ -10,7 +10,7 @@ import type { SettleOptions } from '../../simulation/settle.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Scope } from '../model/model.ts';
 
-interface SettlingRun {
+export interface SettlingRun {
   readonly world: World;
   readonly found: unknown;
   take(event: Event): boolean;

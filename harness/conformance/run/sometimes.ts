@@ -1,7 +1,7 @@
 /** Evaluates the model's `sometimes`: the predicates that some world of some run must satisfy. */
 import type { World } from '../../simulation/world.ts';
 import { wrapped } from '../mapping/dictionary.ts';
-import { isReached } from '../model/check-results.ts';
+import { isTrue } from '../model/check-results.ts';
 import type { Model } from '../model/model.ts';
 
 type Predicates = Pick<Model, 'sometimes'>;
@@ -13,7 +13,7 @@ type Predicates = Pick<Model, 'sometimes'>;
 export function reachedIn({ sometimes = {} }: Predicates, worlds: readonly World[]): string[] {
   return Object.keys(sometimes).filter((name) => {
     try {
-      return worlds.some((world) => isReached(sometimes[name]?.(world), name));
+      return worlds.some((world) => isTrue(sometimes[name]?.(world), name));
     } catch (error) {
       throw wrapped(error, `the predicate '${name}' of \`sometimes\``);
     }

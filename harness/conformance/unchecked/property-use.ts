@@ -11,7 +11,8 @@ import type { Model } from '../model/model.ts';
 import type { TimedProperty } from '../model/timed/timed-property.ts';
 import { planOf, resolved } from '../soak/plan.ts';
 import { differs, type Occurrence, type SampledRun, spread, timerKind } from './sample.ts';
-import { hasFields, isRecord, pathBelow, roleOf } from './state-fields.ts';
+import { roleOf } from './state-fields.ts';
+import { ignoringErrors, watch, withStates } from './watched-state.ts';
 
 type Properties = Required<Pick<Model, 'invariants' | 'stepProperties' | 'timed'>>;
 
@@ -63,10 +64,7 @@ export function addReads(reads: Reads, { model, initial, steps }: SampledRun): v
       before: watched(before, node),
       after: watched(after, node),
       get world(): World {
-        const nodes = [...after.nodes].map(
-          ([id, own]) => [id, { ...own, state: watched(after, id) }] as const,
-        );
-        return { ...after, nodes: new Map(nodes) };
+        return withStates(after, (id) => watched(after, id));
       },
     });
     for (const observer of observers) ignoringErrors(() => observer.step(view()));
@@ -82,48 +80,6 @@ export function addReads(reads: Reads, { model, initial, steps }: SampledRun): v
 function isHandled({ event, after, node }: Applied): boolean {
   const handled = ['deliver', 'timer', 'sync', 'call', 'input'];
   return handled.includes(event.type) && after.nodes.get(node)?.up === true;
-}
-
-/** Replay and the soak report the errors of properties. */
-function ignoringErrors(run: () => unknown): void {
-  try {
-    run();
-  } catch {
-    // The reads up to the error still count.
-  }
-}
-
-interface Watcher {
-  readonly named: Set<string>;
-  readonly whole: Set<string>;
-  readonly nodes: readonly NodeId[];
-}
-
-/** States are frozen, and a proxy of a frozen object cannot return other values, so the proxy is of a copy. */
-function watch(value: unknown, path: string, watcher: Watcher): unknown {
-  if (value instanceof Map) {
-    const below = pathBelow(path, '*');
-    return new Map([...value].map(([key, item]) => [key, watch(item, below, watcher)]));
-  }
-  if (!(path === '' ? isRecord(value) : hasFields(value, watcher.nodes))) return value;
-  let isCopied = false;
-  return new Proxy(
-    { ...(value as object) },
-    {
-      ownKeys(target) {
-        // A copy of the whole state says nothing about any one field.
-        if (path === '') isCopied = true;
-        else watcher.whole.add(path);
-        return Reflect.ownKeys(target);
-      },
-      get(target, key) {
-        const item: unknown = Reflect.get(target, key);
-        if (typeof key !== 'string' || isCopied) return item;
-        watcher.named.add(pathBelow(path, key));
-        return watch(item, pathBelow(path, key), watcher);
-      },
-    },
-  );
 }
 
 /** A type of message or a kind of timer. */

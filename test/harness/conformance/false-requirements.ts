@@ -109,7 +109,19 @@ export type StressClaim = (typeof stressClaims)[number][0];
 
 export type Requirement = Exclude<
   AccountKind,
-  'refine' | 'formulas' | 'timerBounds' | 'faults' | 'settings' | 'survives' | 'clock' | 'sometimes'
+  | 'refine'
+  | 'formulas'
+  | 'timerBounds'
+  | 'faults'
+  | 'settings'
+  | 'survives'
+  | 'clock'
+  | 'sometimes'
+  | 'requirements'
+  | 'outputs'
+  | 'answers'
+  | 'fields'
+  | 'modules'
 >;
 
 /** Each is false after one call. The text is part of the report of its failure. */

@@ -10,6 +10,8 @@ import type { StepProperty } from '../step-property.ts';
 import type { BoundRule, NotBeforeRule, WithinRule } from '../timed/bound-rule.ts';
 import type { TimedProperty } from '../timed/timed-property.ts';
 import {
+  anyObject,
+  anything,
   callback,
   either,
   flag,
@@ -17,6 +19,7 @@ import {
   number,
   objectWith,
   oneOf,
+  openSection,
   type Rule,
   recordOf,
   required,
@@ -87,10 +90,21 @@ export const notBeforeRule: Rule = section<NotBeforeRule<unknown>>({
   survivesCrash: flag,
 });
 
-export const object: Rule = objectWith<SequentialObject>({
+export const object: Rule = openSection<SequentialObject>({
   name: text,
+  initial: anything,
   apply: required(callback),
   key: required(callback),
+  keyFor: callback,
+  partition: callback,
+  isRead: callback,
+  growth: anyObject,
+  asRegister: callback,
+  collection: anyObject,
+  additive: anyObject,
+  impossible: callback,
+  diagnose: callback,
+  describe: callback,
 });
 
 export const condition: Rule = section<Condition>({

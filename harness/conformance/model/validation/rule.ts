@@ -153,6 +153,45 @@ export function objectWith<Section>(table: Partial<Table<Section>>): Rule {
   };
 }
 
+/** An object of the user's own, in which a further field is refused if it is a misspelling of one that is absent. */
+export function openSection<Section>(table: Table<Section>): Rule {
+  const known = objectWith<Section>(table);
+  const rules: Table = table;
+  return {
+    ...anyObject,
+    inspect(fields: Fields, path, found) {
+      known.inspect?.(fields as never, path, found);
+      const names = namesIn(fields);
+      for (const name of names.filter((each) => !Object.hasOwn(rules, each))) {
+        const absent = Object.keys(rules).filter((each) => !(each in fields));
+        const meant = handlerMeantBy(name, absent);
+        if (meant === undefined || !rules[meant]?.accepts(fields[name])) continue;
+        // A field that one of the object's own functions uses is its helper.
+        const use = new RegExp(`\\b${name}\\b`);
+        const usesIt = (each: string): boolean =>
+          each !== name && typeof fields[each] === 'function' && use.test(String(fields[each]));
+        if (!names.some(usesIt))
+          found.problems.push(`has an unknown field ${path}.${name}; did you mean ${meant}?`);
+      }
+    },
+  };
+}
+
+/** The fields that are identifiers, and the methods of an instance of a class. */
+function namesIn(fields: Fields): readonly string[] {
+  const prototype: object | null = Object.getPrototypeOf(fields);
+  const isPlain = prototype === null || prototype === Object.prototype;
+  const methods = isPlain ? [] : Object.getOwnPropertyNames(prototype);
+  return [...Object.keys(fields), ...methods].filter(
+    (name) => /^\w+$/.test(name) && name !== 'constructor',
+  );
+}
+
+/** Other libraries name their handlers `onTimeout` or `handleTimeout`. */
+function handlerMeantBy(name: string, known: readonly string[]): string | undefined {
+  return meantBy(name.replace(/^(on|handle)(?=[A-Z])/, ''), known);
+}
+
 /** An object with these fields. `problemOf` checks how they go together, and continues `has a <path> that`. */
 export function section<Section>(
   table: Table<Section>,

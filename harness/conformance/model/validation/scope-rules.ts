@@ -1,6 +1,5 @@
 /** The fields of a model's scopes: replay with its settings, refine, and a real cluster. */
 import type { ListenScope } from '../../../../impl/adapter.ts';
-import type { Protocol } from '../../../../impl/protocol.ts';
 import { faultKinds } from '../../../simulation/fault.ts';
 import type { WorldOptions } from '../../../simulation/world.ts';
 import type {
@@ -13,6 +12,7 @@ import type {
   Waiver,
 } from '../model.ts';
 import type { ClockScope } from '../timed/clock-scope.ts';
+import { protocol } from './program-rules.ts';
 import { condition, mapping, nodeChecks, object } from './requirement-rules.ts';
 import {
   anyObject,
@@ -21,7 +21,6 @@ import {
   flag,
   listOf,
   number,
-  objectWith,
   oneOf,
   type Rule,
   recordOf,
@@ -31,13 +30,6 @@ import {
   text,
   texts,
 } from './rule.ts';
-
-const protocol = objectWith<Protocol>({
-  name: required(text),
-  nodes: required(texts),
-  clients: required(texts),
-  program: required(callback),
-});
 
 export const options: Rule = section<WorldOptions>({
   link: callback,

@@ -1,0 +1,86 @@
+/**
+ * A real restart empties the variables of a node's modules, and a simulated one does not. So the
+ * steps that a node took after a restart are repeated with freshly loaded modules, and compared.
+ */
+import type { NodeId, Protocol } from '../../../impl/protocol.ts';
+import { type Applied, applyDetailed } from '../../simulation/apply.ts';
+import { ProgramError } from '../../simulation/program-error.ts';
+import { sameData } from '../../simulation/same.ts';
+import { nodeOf, withNode } from '../../simulation/step.ts';
+import type { World } from '../../simulation/world.ts';
+import type { Failure } from '../result/result.ts';
+import { moduleStateFailure } from './run-twice.ts';
+
+/** The steps of a run, and the index of a restart among them. */
+export interface Restart {
+  readonly steps: readonly Applied[];
+  readonly at: number;
+}
+
+/** The restarts after which the node receives a message, and so can show what it remembers. */
+export function restartsIn(steps: readonly Applied[]): readonly Restart[] {
+  return steps.flatMap(({ event }, at) => {
+    if (event.type !== 'restart') return [];
+    const life = lifeOf({ steps, at });
+    return life.some((step) => step.event.type === 'deliver') ? [{ steps, at }] : [];
+  });
+}
+
+/** `fresh` is the run's protocol, from modules that have run no step. */
+export function checkRestart(restart: Restart, fresh: Protocol): Failure | undefined {
+  const life = lifeOf(restart);
+  const differing = firstDifference(life, fresh);
+  if (differing === undefined) return undefined;
+  // A program that compares an input with a constant by identity differs too, without any variable.
+  if (firstDifference(life, withCopiedInputs(differing.before.protocol))) return undefined;
+  const { steps } = restart;
+  return moduleStateFailure(steps.slice(0, steps.indexOf(differing) + 1));
+}
+
+const handled: readonly string[] = ['restart', 'deliver', 'timer', 'sync', 'call', 'input'];
+
+/** The steps in which the node's program ran, from the restart to its next crash. */
+function lifeOf({ steps, at }: Restart): readonly Applied[] {
+  const { node } = steps[at] as Applied;
+  const life: Applied[] = [];
+  for (const step of steps.slice(at)) {
+    if (step.node === node && handled.includes(step.event.type)) life.push(step);
+    if (!nodeOf(step.after, node).up) break;
+  }
+  return life;
+}
+
+/** Each step gets the state that this protocol returned, which may hold constants of its own modules. */
+function firstDifference(life: readonly Applied[], protocol: Protocol): Applied | undefined {
+  let state: unknown;
+  return life.find(({ before, after, event, node, effects }) => {
+    const world = { ...withNode(before, node, { ...nodeOf(before, node), state }), protocol };
+    try {
+      const again = applyDetailed(world, event);
+      state = again && stateOf(again.after, node);
+      return !sameData([again?.effects, state], [effects, stateOf(after, node)]);
+    } catch (error) {
+      if (error instanceof ProgramError) return true;
+      throw error;
+    }
+  });
+}
+
+function stateOf(world: World, node: NodeId): unknown {
+  return nodeOf(world, node).state;
+}
+
+/** The second argument of each handler is its input, or the records. */
+function withCopiedInputs(protocol: Protocol): Protocol {
+  const program = (node: NodeId): ReturnType<Protocol['program']> => {
+    const own = protocol.program(node);
+    const get = (_: object, name: string | symbol): unknown => {
+      const handler: unknown = Reflect.get(own, name);
+      if (typeof handler !== 'function') return handler;
+      return (first: unknown, input: unknown, ...rest: unknown[]) =>
+        handler.call(own, first, structuredClone(input), ...rest);
+    };
+    return new Proxy<typeof own>({} as typeof own, { get });
+  };
+  return Object.create(protocol, { program: { value: program } });
+}

@@ -3,9 +3,13 @@ import type { Program } from './compile/program.ts';
 import { runEntry } from './compile/run-entry.ts';
 import { EvaluationError, orError } from './diagnostic.ts';
 import type { LoadedSpec } from './engine.ts';
+import { type Argument, isOperatorArgument } from './semantics/ir.ts';
+import { resolveOverride } from './semantics/override.ts';
+import { parts } from './semantics/walk.ts';
 import { sourceText } from './source-text.ts';
 import type { Spec, State, Successor } from './spec.ts';
 import { type Atom, AtomTable, compileAtoms } from './temporal/formula.ts';
+import { bindingOf } from './temporal/level-at.ts';
 import { FormulaReader } from './temporal/reader.ts';
 import { codeOf, useVocabulary } from './values/intern.ts';
 
@@ -13,6 +17,8 @@ import { codeOf, useVocabulary } from './values/intern.ts';
 interface Conditions {
   readonly enabled: Program;
   taken(): Program;
+  /** The names of the definitions that the action of a condition is made of. */
+  namesIn(index: number): ReadonlySet<string>;
 }
 
 const compiled = new WeakMap<Spec, Conditions>();
@@ -45,15 +51,26 @@ export function fairSuccessors(
   });
   if (enabled.length === 0) return [];
   const { successors, error } = enumerableSuccessors(spec, state);
-  const fair = successors.filter(({ action, state: next }) => {
-    if (!isSelected(action) || next.every((value, i) => value === state[i])) return false;
+  const changing = successors.filter(({ state: next }) => !isSameState(next, state));
+  // Two actions may lead to the same state. A condition that names one does not make the other fair.
+  const belongsToTwin = (index: number, { action, state: next }: Successor): boolean => {
+    const names = conditions.namesIn(index);
+    if (names.has(action)) return false;
+    return changing.some((twin) => names.has(twin.action) && isSameState(twin.state, next));
+  };
+  const fair = changing.filter((step) => {
+    if (!isSelected(step.action)) return false;
     const program = conditions.taken();
     program.load(codes, 0);
-    program.loadNext(Int32Array.from(next, codeOf), 0);
-    return enabled.some((isTaken) => runEntry(program, isTaken));
+    program.loadNext(Int32Array.from(step.state, codeOf), 0);
+    return enabled.some((index) => runEntry(program, index) && !belongsToTwin(index, step));
   });
   if (fair.length === 0 && error !== undefined) throw error;
   return fair.length === 0 && successors.length === successorsMax ? undefined : fair;
+}
+
+function isSameState(one: State, other: State): boolean {
+  return one.every((value, i) => value === other[i]);
 }
 
 /** If Next cannot be enumerated, as with `\E time \in Nat`, the successors of those actions that can, and the error. */
@@ -88,8 +105,40 @@ function compileFairSteps({ specification }: LoadedSpec): Conditions {
     textOf: sourceText(texts),
   });
   const { fairness } = reader.readAssumptions(specification.fairness, 'implied');
-  const compile = (part: keyof Conditions): Program =>
+  const compile = (part: 'enabled' | 'taken'): Program =>
     compileAtoms({ variables, atoms: fairness.map((each) => table.atoms[each[part]] as Atom) });
   let taken: Program | undefined;
-  return { enabled: compile('enabled'), taken: () => (taken ??= compile('taken')) };
+  const atoms = fairness.map((each) => table.atoms[each.taken] as Atom);
+  const names: ReadonlySet<string>[] = [];
+  return {
+    enabled: compile('enabled'),
+    taken: () => (taken ??= compile('taken')),
+    namesIn: (index) => (names[index] ??= definitionsIn(atoms[index] as Atom)),
+  };
+}
+
+/** Follows calls, and the parameters and LET definitions around the atom, but not ENABLED. */
+function definitionsIn({ expr, around }: Atom): ReadonlySet<string> {
+  const names = new Set<string>();
+  const seen = new Set<Argument>();
+  const visit = (item: Argument): void => {
+    if (seen.has(item)) return;
+    seen.add(item);
+    if (item.kind === 'builtin' && item.name === 'ENABLED') return;
+    const called = item.kind === 'constant' ? item.constant : item;
+    if ('definition' in called && called.definition !== undefined) {
+      const definition = resolveOverride(called.definition);
+      if (!('value' in definition) && definition.native === undefined) {
+        names.add(definition.name);
+        visit(definition.body());
+      }
+    }
+    const bound = 'local' in item ? bindingOf(item.local, around)?.argument : undefined;
+    if (bound !== undefined) visit(bound.kind === 'letDefinition' ? bound.body : bound);
+    if (item.kind === 'lambda') visit(item.body);
+    if ('args' in item) for (const argument of item.args) visit(argument);
+    if (!isOperatorArgument(item)) for (const part of parts(item)) visit(part);
+  };
+  visit(expr);
+  return names;
 }

@@ -55,3 +55,31 @@ test('fairness that depends on the initial state is named as not checked', () =>
   expect(undecided('now = 0')).toEqual([expect.stringContaining('IF now = 0')]);
   expect(undecided('1 = 0')).toEqual([]);
 });
+
+test.each([
+  ['WF_x(Expire)', ['Expire']],
+  ['WF_x(Age)', ['Expire']],
+  ['Fair(Expire)', ['Expire']],
+  ['LET Old == Expire IN WF_x(Old)', ['Expire']],
+  ['WF_x(Expire /\\ ENABLED Reset)', ['Expire']],
+  ['WF_x(Expire) /\\ SF_x(Reset)', ['Expire', 'Reset']],
+  ['WF_x(Next)', ['Expire', 'Reset']],
+  ["WF_x(x' = 0)", ['Expire', 'Reset']],
+])('of two actions with the same successor, %s makes %j fair', (fairness, expected) => {
+  const text = `---- MODULE Twin ----
+VARIABLE x
+Expire == x = 1 /\\ x' = 0
+Reset == x' = 0
+Age == Expire
+Next == Expire \\/ Reset
+Fair(A) == WF_x(A)
+Spec == x = 1 /\\ [][Next]_x /\\ ${fairness}
+====`;
+  const spec = loadSpec({
+    resolver: memoryResolver({ 'Twin.tla': text }),
+    specPath: 'Twin.tla',
+    config: { text: 'SPECIFICATION Spec', file: 'Twin.cfg' },
+  });
+  const [state = []] = spec.initialStates();
+  expect(fairSuccessors(spec, state, () => true)?.map(({ action }) => action)).toEqual(expected);
+});

@@ -53,7 +53,7 @@ import {
 import { fuzzLines } from '../fuzz/fuzz-report.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';
 import { soakLines } from '../soak/soak-report.ts';
-import { reachedLines } from './account-report.ts';
+import { actionCounts, reachedLines } from './account-report.ts';
 import { checkLines, failedCheckLines } from './check-report.ts';
 import { briefLines, detailsHint, type FailureFlags, notCheckedNote } from './failure-output.ts';
 import { edgesOf } from './protocol-table.ts';
@@ -193,6 +193,7 @@ function replayLines(result: ReplayResult): readonly string[] {
     ...inLines(counts, margin),
     ...limitLines(result),
     ...inLines(faults, margin),
+    ...inLines(actionCounts(result), margin),
     ...reachedLines(result),
     ...depthLines(result.depth, true).map(printable),
     ...timedLines(result.timed).map(printable),

@@ -59,15 +59,14 @@ export function refine(given: Model, spec: Spec, options: RefineOptions = {}): R
   ledger.declare({ replay: model.refine, mapping: session.mapping });
   ledger.add('refine', model.refine.config);
   const count = stepCounter(ledger, session);
-  const exact = model.refine.comparesArguments
-    ? new ArgumentEdges(session, model.refine)
-    : undefined;
+  const { comparesArguments = session.mapping.strict } = model.refine;
+  const exact = comparesArguments ? new ArgumentEdges(session, symmetry?.twins) : undefined;
   const forward = walkForward(session, {
     symmetry,
     properties: ledger.counting(model),
     onStep(step, answer) {
       count(step, answer);
-      exact?.record(step);
+      exact?.record(step, answer);
     },
     twinsOf: symmetry?.twinsOf,
     worldsMax: options.worldsMax ?? model.refine.worldsMax,

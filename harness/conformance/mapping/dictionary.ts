@@ -12,9 +12,11 @@ import type { Value } from '../../tla/values/value.ts';
 import { placesIn } from '../lib/stack-places.ts';
 import {
   inferred,
+  listOf,
   type Mapped,
   type Mapping,
   type MappingContext,
+  mayStutter,
   type SpecAction,
 } from '../model/mapping.ts';
 import { InvalidModelError } from '../model/validation/invalid-model.ts';
@@ -27,6 +29,8 @@ export interface NamedAction {
   readonly open?: readonly (Value | undefined)[];
   /** Equal for equal actions with equal arguments, within one process. */
   readonly key: string;
+  /** Set by `orStutter`. */
+  readonly mayStutter?: true;
 }
 
 /** The mapping does not match the spec, or it threw. The message has both locations. This is never the code's fault. */
@@ -112,10 +116,19 @@ export function dictionaryOf(spec: Spec, mapping: Mapping): Dictionary {
       throw new MappingError(`${nameOf(mapping)} has no rule for '${event.type}', but ${why}`);
     }
     if (rule === 'stutter') return [];
-    const mapped = callMapping(ruleOf(mapping, event), () =>
-      (rule as (context: MappingContext) => Mapped)({ event, before, after, node, effects }),
-    );
-    return listOf(mapped).map((action) => toNamed(spec, mapping, event, action));
+    let actions: readonly SpecAction[];
+    try {
+      const context = { event, before, after, node, effects };
+      actions = listOf((rule as (context: MappingContext) => Mapped)(context));
+    } catch (error) {
+      throw wrapped(error, ruleOf(mapping, event), MappingError);
+    }
+    if (!isListOfLists(actions))
+      throw new MappingError(`${ruleOf(mapping, event)} returns neither actions nor \`stutter\``);
+    return actions.map((action) => {
+      const named = toNamed(spec, mapping, event, action);
+      return mayStutter(action) ? { ...named, mayStutter: true } : named;
+    });
   };
   return {
     actionsOf,
@@ -127,10 +140,8 @@ export function dictionaryOf(spec: Spec, mapping: Mapping): Dictionary {
   };
 }
 
-function listOf(mapped: Mapped): readonly SpecAction[] {
-  if (mapped === 'stutter') return [];
-  if (typeof mapped[0] === 'string') return [mapped as SpecAction];
-  return mapped as readonly SpecAction[];
+function isListOfLists(result: unknown): boolean {
+  return Array.isArray(result) && result.every(Array.isArray);
 }
 
 function toNamed(
@@ -156,7 +167,12 @@ function toNamed(
     return { name, args: [], open, key: `${name}(${codes.join()})` };
   }
   const args = open as readonly Value[];
-  return { name, args, key: args.length === 0 ? name : `${name}(${args.map(codeOf).join()})` };
+  return { name, args, key: actionKey({ name, args }) };
+}
+
+/** The `key` of an action with all its arguments. */
+export function actionKey({ name, args }: Pick<NamedAction, 'name' | 'args'>): string {
+  return args.length === 0 ? name : `${name}(${args.map(codeOf).join()})`;
 }
 
 function checkSignature(

@@ -12,9 +12,11 @@ import { show } from '../../tla/values/print.ts';
 import type { Value } from '../../tla/values/value.ts';
 import { abstractionOf, MappingError, type NamedAction, showAction } from './dictionary.ts';
 import { differences } from './difference.ts';
+import type { Reading } from './explained.ts';
 import { type Finding, forbiddenStep, violatedInitially, violatedInvariant } from './finding.ts';
 import { stepsOf } from './named-steps.ts';
 import { brokenProperty, type Explained, type Forbidden, type Session } from './session.ts';
+import { isRequired, stutterOf } from './stuttering.ts';
 
 /** The visible value of each variable; undefined for a hidden one. */
 type Seen = readonly (Value | undefined)[];
@@ -60,34 +62,41 @@ export class CandidateStates {
       return undefined;
     }
     const [before, after] = [this.#seen(step.before), this.#seen(step.after)];
-    const paths = new Map<State, Path>();
     const nothingSeen = before.every((value, i) => value === after[i]);
     const readings = this.#session.readingsOf(step);
-    if (nothingSeen && (step.ignored || !readings.every((actions) => this.#isHidden(actions))))
-      for (const state of this.#states) paths.set(state, { actions: [], path: [state] });
+    const paths = new Map<State, Path>();
     const violations = readings.flatMap((actions) => this.#follow(actions, after, paths));
+    const required = nothingSeen ? readings.map((actions) => this.#required(actions)) : readings;
+    if (nothingSeen && (step.ignored || required.some((actions) => actions.length === 0))) {
+      const [taken] = paths.values();
+      const named = step.ignored ? [] : (readings.at(-1) as Reading);
+      explained.push(stutterOf(named, step.ignored ? [] : (taken?.actions ?? [])));
+      return this.#keep([...new Set([...this.#states, ...paths.keys()])]);
+    }
+    for (const [index, actions] of required.entries())
+      if (actions.length !== readings[index]?.length) this.#follow(actions, after, paths);
     const [first] = paths.values();
     const [violation] = violations;
     if (first === undefined && violation !== undefined) {
       explained.push(violation);
       return forbiddenStep(this.#session.spec, violation);
     }
-    if (first === undefined) return this.#forbidden(readings, after, explained);
+    if (first === undefined) return this.#forbidden(required, after, explained);
     const { actions, path } = first;
-    explained.push(actions.length === 0 ? { kind: 'stutter' } : { kind: 'actions', actions, path });
+    explained.push({ kind: 'actions', actions, path });
     return this.#keep([...paths.keys()]);
   }
 
   /**
-   * Whether the actions change only hidden variables. An unchanged abstraction is then no sign that they did not happen,
-   * so the step may not pass as stuttering.
+   * The actions that must have happened although nothing visible has changed. That is no sign
+   * against actions that change only hidden variables, so they are required too.
    */
-  #isHidden(actions: readonly NamedAction[]): boolean {
+  #required(actions: Reading): Reading {
     const { spec, mapping } = this.#session;
     const written = actions.flatMap(({ name }) => spec.actions.get(name)?.writes() ?? []);
-    return (
-      written.length > 0 &&
-      written.every((index) => mapping.hidden?.includes(spec.variables[index] as string))
+    const isHidden = written.every((i) => mapping.hidden?.includes(spec.variables[i] as string));
+    return actions.filter(
+      (action) => (isHidden && !action.mayStutter) || isRequired(this.#session, action),
     );
   }
 

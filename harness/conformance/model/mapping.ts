@@ -19,6 +19,32 @@ export const inferred: unique symbol = Symbol('inferred');
 /** The result of a mapping rule: a stuttering step, one action, or several actions in order. An empty list stutters. */
 export type Mapped = typeof stutter | SpecAction | readonly SpecAction[];
 
+/** The actions in the result of a rule. */
+export function listOf(mapped: Mapped): readonly SpecAction[] {
+  if (mapped === stutter) return [];
+  return typeof mapped?.[0] === 'string' ? [mapped as SpecAction] : (mapped as SpecAction[]);
+}
+
+/**
+ * This action, or nothing, as `[A]_vars` in TLA+: for an event that may be a duplicate or stale. If
+ * the step changes a variable, it must be the action. An action that writes no variable is checked
+ * all the same.
+ *
+ * @param mapped An action, or several in order.
+ * @example
+ * deliver: ({ event }) => orStutter(['Add', event.message.id])
+ */
+export function orStutter<const M extends Mapped>(mapped: M): M {
+  if (mapped === stutter) return mapped;
+  const marked = listOf(mapped).map((action) => Object.assign([...action], { mayStutter: true }));
+  return (typeof mapped[0] === 'string' ? marked[0] : marked) as unknown as M;
+}
+
+/** Whether the action comes from `orStutter`. */
+export function mayStutter(action: SpecAction): boolean {
+  return 'mayStutter' in action;
+}
+
 /** The argument of a mapping rule: the event, the worlds before and after it, and the effects of its step. */
 export interface MappingContext<E extends Event = Event> {
   readonly event: E;
@@ -35,10 +61,9 @@ export type Rule<T extends EventType> =
   | ((context: MappingContext<Extract<Event, { type: T }>>) => Mapped);
 
 /**
- * A refinement mapping from the code to a specification. An event that leaves the abstract state unchanged is
- * allowed, as stuttering is in TLA+, unless its rule names actions that change only hidden variables.
- * Any other event needs a rule for its type. If `crashAfter` cut a step short, the
- * actions of the `crash` rule follow those of the step.
+ * A refinement mapping from the code to a specification. An event that changes the abstract state
+ * needs a rule for its type. If `crashAfter` cut a step short, the actions of the `crash` rule
+ * follow those of the step.
  */
 export interface Mapping {
   /** The module whose actions are named. */
@@ -51,6 +76,12 @@ export interface Mapping {
   /** One property for each other variable of the module, as plain data (see Spec.toValue). */
   readonly abstraction: (world: World) => Readonly<Record<string, unknown>>;
   readonly actions: { readonly [T in EventType]?: Rule<T> };
+  /**
+   * A step that changes no variable must still be the action that its rule names, unless the rule
+   * says `orStutter` or the node ignored the event. Otherwise only an action that writes no
+   * variable, or only hidden ones, must hold in such a step. It also turns on `comparesArguments`.
+   */
+  readonly strict?: boolean;
   /** The signature that the mapping uses. If given, it is compared with the specification before any run. */
   readonly vocabulary?: Signature;
   /** The mapping's source position, such as `models/raft/mapping.ts:21:24`, if the stack trace has it. */
@@ -94,6 +125,7 @@ export type MappedOf<V extends Signature> = typeof stutter | ActionOf<V> | reado
 
 interface MappingOf<V extends Signature, Hidden extends V['variables'][number]> {
   readonly hidden?: readonly Hidden[];
+  readonly strict?: boolean;
   readonly abstraction: (
     world: World,
   ) => Readonly<Record<Exclude<V['variables'][number], Hidden>, unknown>>;
@@ -108,7 +140,8 @@ interface MappingOf<V extends Signature, Hidden extends V['variables'][number]> 
  * Declares a specification's signature, so that the compiler checks the mapping: a missing variable, an unknown action or
  * a wrong number of arguments does not compile. The signature is compared with the specification before any run.
  *
- * @returns The signature with a method `mapping`, which takes `abstraction`, `actions` and optionally `hidden`.
+ * @returns The signature with a method `mapping`, which takes `abstraction`, `actions` and
+ * optionally `hidden` and `strict`.
  * @example
  * const spec = defineSignature({ module: 'Counter', variables: ['total'], actions: { Add: [] } });
  * const mapping = spec.mapping({

@@ -83,7 +83,7 @@ export interface RefineScope extends Scope {
   readonly symmetric?: readonly (readonly NodeId[])[];
   /**
    * For `refine`, the code must make each change of an action in a step with the same arguments. Otherwise a step with any
-   * arguments covers it. Each step must map to at most one action.
+   * arguments covers it. Default: whether the mapping is `strict`.
    */
   readonly comparesArguments?: boolean;
   /** Edges of the specification that the code never takes, by action, with their exact number and the reason. */

@@ -22,11 +22,12 @@ export function stepCounter(ledger: Ledger, { scope, mapping }: Session): OnStep
     const own = faultKinds.filter((fault) => counts[fault].injected > 0);
     return [...new Set([...own, ...(step.event.type === 'deliver' ? ofDeliveries : [])])];
   };
-  return (step, { kind }) => {
+  return (step, answer) => {
     const { event } = step;
     const shape = `${event.type} ${Object.keys(event)} ${'kept' in event && event.kept?.writes === 'cache'}`;
     if (!byShape.has(shape)) byShape.set(shape, faultsOf(step));
     for (const fault of byShape.get(shape) ?? []) ledger.add('faults', fault);
-    if (kind === 'actions') ledger.add('specification', mapping.module);
+    if (answer.kind === 'actions') ledger.add('specification', mapping.module);
+    ledger.addActions(answer);
   };
 }

@@ -8,6 +8,7 @@ import type { Event } from '../../simulation/event.ts';
 import { type Fault, faultKinds } from '../../simulation/fault.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';
+import { checkedActions } from '../mapping/explained.ts';
 import type { Session } from '../mapping/session.ts';
 import { edgesTaken } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
@@ -76,11 +77,11 @@ export function createMeter(model: Model, session: Session): Meter {
       for (const { event } of run.steps)
         eventsByType[event.type] = (eventsByType[event.type] ?? 0) + 1;
       for (const answer of run.explained) {
+        for (const { name } of checkedActions(answer)) actions[name] = (actions[name] ?? 0) + 1;
         if (answer.kind !== 'actions') continue;
         for (const { source, key } of edgesTaken(played, answer)) {
           edges.add(`${specs.get(played.spec)}:${played.states.idOf(source)}:${key}`);
         }
-        for (const { name } of answer.actions) actions[name] = (actions[name] ?? 0) + 1;
       }
       const faults = faultCountsOf(run.steps);
       addFaultCounts(faults, injected, effective);

@@ -6,6 +6,7 @@ const zeroTexts = {
   refine: (name) => `the scope of ${name} was not refined`,
   formulas: (name) => `${name} cannot be checked step by step`,
   specification: (name) => `the mapping of ${name} saw only stuttering steps`,
+  actions: (name) => `the mapping named ${name} only for stuttering steps, which were not checked`,
   object: () => 'no operation completed',
   requirements: () => 'the model has no requirement',
   outputs: () => 'no client history could have failed',
@@ -46,6 +47,10 @@ export interface Account {
   readonly required: boolean;
   /** The cause of a zero, where it is known. */
   readonly why?: string;
+  /** For `actions`: how often a rule named the action. `count` is how often it was evaluated. */
+  readonly named?: number;
+  /** For `actions`: the stuttering steps that are not this action, and lack `orStutter`. */
+  readonly excused?: number;
 }
 
 export interface Accounted {
@@ -57,12 +62,15 @@ export function sumAccounts(...lists: readonly Accounted['accounts'][]): readonl
   const sums = new Map<string, Account>();
   for (const account of lists.flatMap((list) => list ?? [])) {
     const key = `${account.kind} ${account.name}`;
-    const { count = 0, required = false } = sums.get(key) ?? {};
     const { why, ...rest } = account;
+    const { count = 0, required = false, named = 0, excused = 0 } = sums.get(key) ?? {};
     sums.set(key, {
       ...(why !== undefined && count === 0 ? account : rest),
       count: count + account.count,
       required: required || account.required,
+      ...(account.named === undefined
+        ? {}
+        : { named: named + account.named, excused: excused + (account.excused ?? 0) }),
     });
   }
   return [...sums.values()];
@@ -94,6 +102,7 @@ const namesLengthMax = 60;
 export function notCheckedRemark({ accounts = [] }: Accounted): string {
   const parts = Object.keys(zeroTexts).flatMap((kind) => {
     const all = accounts.filter((account) => account.kind === kind);
+    if (kind === 'actions') return uncheckedActions(all);
     const names = all.filter(({ count }) => count === 0).map(({ name }) => name);
     if (names.length === 0) return [];
     const remark = remarks[kind as AccountKind];
@@ -106,4 +115,15 @@ export function notCheckedRemark({ accounts = [] }: Accounted): string {
     return [`${kind} (${which})`];
   });
   return parts.length === 0 ? '' : `not checked: ${parts.join(', ')}`;
+}
+
+/** The actions that were never evaluated, or that passed for a step although they do not hold. */
+function uncheckedActions(accounts: readonly Account[]): readonly string[] {
+  const doubtful = accounts.filter(({ count, excused }) => count === 0 || excused);
+  if (doubtful.length === 0) return [];
+  const steps = doubtful.reduce((sum, { count, named = 0 }) => sum + named - count, 0);
+  const names = doubtful.map(({ name }) => name).join('; ');
+  const which =
+    doubtful.length > 1 && names.length > namesLengthMax ? `${doubtful.length} actions` : names;
+  return [`${which} in ${steps.toLocaleString('en')} stuttering ${steps === 1 ? 'step' : 'steps'}`];
 }

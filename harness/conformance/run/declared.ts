@@ -21,6 +21,8 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
   // Only a loaded configuration has them. See `Ledger.declareFormulas`.
   formulas: () => [],
   specification: moduleNames,
+  // An action gets its account when a rule names it. See `Ledger.addActions`.
+  actions: () => [],
   object: ({ object }) => oneIf(object),
   condition: ({ condition }) => namesOf(condition && [condition]),
   invariants: ({ invariants }) => distinctNames(invariants),

@@ -4,6 +4,7 @@ import type { Applied } from '../../simulation/apply.ts';
 import { enabledEvents } from '../../simulation/enabled.ts';
 import type { Fault } from '../../simulation/fault.ts';
 import { hasFairness } from '../../tla/fair-steps.ts';
+import { checkedActions, type Explained } from '../mapping/explained.ts';
 import { timerKind } from '../model/common-properties.ts';
 import type { Model, Scope } from '../model/model.ts';
 import type { Account, AccountKind } from '../result/accounts.ts';
@@ -66,6 +67,21 @@ export class Ledger {
   add(kind: AccountKind, name = '', count: number | boolean = 1): void {
     const entry = this.#entry(kind, name);
     if (entry !== undefined) entry.count += Number(count);
+  }
+
+  /** Counts the actions that are named for one step. A further mapping has the prefix `Module!`. */
+  addActions(answer: Explained, prefix = ''): void {
+    const add = (name: string, count: number, excused: number): void => {
+      const entry =
+        this.#entry('actions', prefix + name) ?? this.#open('actions', prefix + name, false);
+      entry.count += count;
+      entry.named = (entry.named ?? 0) + 1;
+      entry.excused = (entry.excused ?? 0) + excused;
+    };
+    for (const { name } of checkedActions(answer)) add(name, 1, 0);
+    if (answer.kind !== 'stutter') return;
+    for (const name of answer.optional ?? []) add(name, 0, 0);
+    for (const name of answer.excused ?? []) add(name, 0, 1);
   }
 
   /** The model with node properties that count their evaluations here, for searches that make no checked runs. */
@@ -135,6 +151,7 @@ export class Ledger {
     for (const [index, name] of declared.specification(model).entries()) {
       const { explained = [] } = [run, ...further][index] ?? {};
       this.add('specification', name, explained.filter(({ kind }) => kind === 'actions').length);
+      for (const answer of explained) this.addActions(answer, index === 0 ? '' : `${name}!`);
     }
     for (const kind of ['invariants', 'stepProperties'] as const)
       for (const [index, name] of declared[kind](model).entries())

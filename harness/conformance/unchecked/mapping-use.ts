@@ -65,7 +65,7 @@ export function mapsTimer(kind: string, occurrence: Occurrence): boolean {
   );
 }
 
-/** Without hidden variables, a step that leaves the abstract state unchanged is accepted whatever its rule says. */
+/** Without hidden variables, only a step that changes the abstract state counts. */
 function isAction(mapping: Mapping, step: Applied): boolean {
   // A crash in the middle of the step changes the abstract state by itself.
   if ('crashAfter' in step.event && step.event.crashAfter !== undefined) return false;

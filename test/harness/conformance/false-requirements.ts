@@ -109,6 +109,7 @@ export type StressClaim = (typeof stressClaims)[number][0];
 
 export type Requirement = Exclude<
   AccountKind,
+  | 'actions'
   | 'refine'
   | 'formulas'
   | 'timerBounds'

@@ -1,7 +1,11 @@
 /** The tally's mapping and model. A test can inject a bug into each. */
 
 import { defineModel } from '../../../harness/conformance/model/define-model.ts';
-import { defineMapping, type Mapping } from '../../../harness/conformance/model/mapping.ts';
+import {
+  defineMapping,
+  type Mapping,
+  orStutter,
+} from '../../../harness/conformance/model/mapping.ts';
 import type { Model } from '../../../harness/conformance/model/model.ts';
 import type { SequentialObject } from '../../../harness/consistency/history.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
@@ -43,7 +47,10 @@ export const tallyMapping: Mapping = defineMapping({
     call: ({ node }) => ['Call', node],
     deliver: ({ event: { message } }) =>
       message.type === 'Add'
-        ? ['Handle', { source: message.source, id: (message as unknown as { id: number }).id }]
+        ? orStutter([
+            'Handle',
+            { source: message.source, id: (message as unknown as { id: number }).id },
+          ])
         : ['Finish', message.dest],
     timer: 'stutter',
     crash: () => ['Crash'],

@@ -35,6 +35,7 @@ const eventType = oneOf(Object.keys(eventTypes));
 export const mapping: Rule = section<Mapping>({
   module: name,
   hidden: texts,
+  strict: flag,
   abstraction: required(callback),
   actions: required(recordOf(either(callback, oneOf(['stutter'])), eventType)),
   vocabulary: section<Signature & { mapping: unknown }>({

@@ -81,8 +81,9 @@ describe('a correct implementation', () => {
 describe('symmetric nodes', () => {
   const symmetric = [clients];
 
-  it('are refused if arguments are compared', () => {
-    expect(() => run(scoped({ symmetric, comparesArguments: true }))).toThrow('cannot be combined');
+  it('lose no edge if arguments are compared', () => {
+    const result = run(scoped({ symmetric, comparesArguments: true }));
+    expect(result).toMatchObject({ verdict: 'ok', realised: result.edges });
   });
 
   it('reduce the worlds without losing any edge', () => {

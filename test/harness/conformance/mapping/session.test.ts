@@ -48,11 +48,11 @@ describe('a step of the code', () => {
     expect(answer).toMatchObject({ kind: 'actions', actions: [{ name: 'Call' }] });
   });
 
-  it('is allowed when the spec state stays as it was, whatever the mapping names', () => {
+  it('is allowed when the spec state stays as it was, although it is not the named action', () => {
     const session = withActions({ timer: () => ['Handle', request] });
     const events: Event[] = [callOf('c1'), { type: 'timer', node: 'c1', timer: 'retry' }];
     const [, timer] = stepsOf(session, events) as [Applied, Applied];
-    expect(session.explains(timer)).toEqual({ kind: 'stutter' });
+    expect(session.explains(timer)).toMatchObject({ kind: 'stutter', excused: ['Handle'] });
   });
 
   it('is forbidden when it changes what the mapping calls a stutter', () => {

@@ -1,0 +1,50 @@
+/** The specification's verdict on one step of the code. */
+import type { State } from '../../tla/spec.ts';
+import type { NamedAction } from './dictionary.ts';
+
+/** A sequence of actions that a step may be. */
+export type Reading = readonly NamedAction[];
+
+/** The step changes no variable. The lists divide the actions that its rule names. */
+export interface Stutter {
+  readonly kind: 'stutter';
+  /** The actions that the specification allows here, such as a read. */
+  readonly checked?: Reading;
+  /** The names of those that the rule gave to `orStutter`. */
+  readonly optional?: readonly string[];
+  /** The names of those that pass only because the mapping is not `strict`. */
+  readonly excused?: readonly string[];
+}
+
+/**
+ * The spec allows the step as the mapped actions. `path` has the states in between, including the first and the last.
+ */
+export interface Allowed {
+  readonly kind: 'actions';
+  readonly actions: readonly NamedAction[];
+  readonly path: readonly State[];
+}
+
+/** The spec does not allow the step under the name that the mapping gives it. */
+export interface Forbidden {
+  readonly kind: 'forbidden';
+  /** The actions that the mapping names. Empty for a declared stutter, which must not change the abstract state. */
+  readonly actions: readonly NamedAction[];
+  /** The index of the action that cannot be taken, and its source state. Without actions: 0 and the state before. */
+  readonly failing: number;
+  readonly from: State;
+  readonly before: State;
+  readonly after: State;
+  /** Set if the action is not the last, and has the wrong result: the state to which it would have to lead. */
+  readonly to?: State;
+  /** Set if the actions can be taken, but the step from `from` to `to` violates this PROPERTY of the configuration. */
+  readonly broken?: { readonly name: string; readonly to: State };
+}
+
+export type Explained = Stutter | Allowed | Forbidden;
+
+/** The actions that the specification has confirmed for a step. */
+export function checkedActions(answer: Explained): Reading {
+  if (answer.kind === 'stutter') return answer.checked ?? [];
+  return answer.kind === 'actions' ? answer.actions : [];
+}

@@ -77,6 +77,7 @@ function actionsOf(
 }
 
 export const indexMapping = spec.mapping({
+  strict: true,
   abstraction,
   actions: {
     crash: () => [],

@@ -181,6 +181,7 @@ export function streamMapping(id: number): Mapping {
   const rule = (context: MappingContext) =>
     changes(context).filter((action) => !('crashAfter' in context.event && isRepair(action)));
   return spec.mapping({
+    strict: true,
     abstraction(world) {
       const { replicas, blocks, acked, confirmed, sealed, isCollected, nodes } = view(world);
       return {

@@ -18,6 +18,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const inbox = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { nodes } = world.protocol;
     const ofEach = (value: (node: NodeId) => unknown) =>

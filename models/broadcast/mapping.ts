@@ -31,6 +31,7 @@ type Mapped = MappedOf<typeof spec>;
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const { nodes } = world.protocol;
     const ofEach = <T>(value: (node: NodeId) => T) =>
@@ -139,6 +140,7 @@ type RemovalAction = ActionOf<typeof removalSpec>;
 
 /** The nodes' knowledge of each other, as in MemberRemoval.tla, for the messages of the first node. */
 export const removal = removalSpec.mapping({
+  strict: true,
   abstraction(world) {
     const { nodes } = world.protocol;
     const members = nodes.map((node) => memberIn(world, node));

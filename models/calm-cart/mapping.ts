@@ -54,6 +54,7 @@ function factOf(world: World, fact: Fact): object {
 /** The mapping for a configuration with this many carts and items. */
 export function mappingFor(cartCount: number, itemCount: number): Mapping {
   return spec.mapping({
+    strict: true,
     abstraction(world) {
       const carts = cartsOf(world).slice(0, cartCount);
       const items = namesOf(world).items.slice(0, itemCount);

@@ -62,6 +62,7 @@ export function arrived({ event, node }: MappingContext): Payload | undefined {
 }
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: hierarchyOf,
   actions: {
     deliver: actionsOf,

@@ -65,6 +65,7 @@ function historyOf({ network: { everSent } }: World) {
 }
 
 export const purgeLogMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const edges = setupOf<Setup>(world).settings.pops.flat();
     const edgeOf = (edge: string) => world.nodes.get(edge)?.state as Edge | undefined;

@@ -61,6 +61,7 @@ export function updatesOf(world: World): ReadonlySet<unknown> {
 }
 
 export const routingMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { settings, target } = setupOf<Setup>(world);
     const nodes = serversOf(settings);

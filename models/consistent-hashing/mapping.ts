@@ -52,6 +52,7 @@ function copiedBy(
 }
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const servers = serversOf(world).map((name) => serverOf(world, name));
     const told = (world.network.everSent as readonly Message[]).flatMap((one) =>

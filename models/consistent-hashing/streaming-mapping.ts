@@ -30,6 +30,7 @@ export function sourcesOf(node: string, view: View): ReadonlySet<string> {
 }
 
 export const streamingMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const names = serversOf(world);
     const servers = new Map(names.map((name) => [name, serverOf(world, name)]));

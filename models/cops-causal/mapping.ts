@@ -42,6 +42,7 @@ const spec = defineSignature({
 type Actions = readonly ActionOf<typeof spec>[];
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const layout = layoutOf(world);
     const clients = <T>(read: (client: string) => T) =>

@@ -90,6 +90,7 @@ const halvesOf = cached((endpoint: Endpoint) => {
 });
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const each = (part: (node: string) => unknown) =>
       Object.fromEntries(nodes.map((node) => [node, part(node)]));

@@ -55,6 +55,7 @@ function connectionOf(world: World, node: string): number {
 }
 
 export const migrationMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const [client, server] = [endpointIn(world, 'client'), endpointIn(world, 'server')];
     return {

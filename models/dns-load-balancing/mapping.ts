@@ -106,6 +106,7 @@ const mapOf = <Value>(keys: readonly string[], value: (key: string) => Value) =>
   new Map(keys.map((key) => [key, value(key)]));
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { enactors, clients, names } = settingsIn(world);
     const recordsOf = (node: string) => world.nodes.get(node)?.records ?? [];

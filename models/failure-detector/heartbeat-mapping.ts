@@ -55,6 +55,7 @@ function timeoutOf(world: World, node: NodeId, peer: Peer): number {
 }
 
 export const heartbeatMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const each = (initial: number, pick: (peer: Peer, node: NodeId) => number) =>
       new Map(

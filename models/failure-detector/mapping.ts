@@ -32,6 +32,7 @@ const spec = defineSignature({
 type Action = Exclude<MappedOf<typeof spec>, typeof stutter | readonly (readonly unknown[])[]>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const nodes = [...world.nodes.keys()];
     const perNode = <T>(pick: (node: NodeId) => T) => new Map(nodes.map((it) => [it, pick(it)]));
@@ -54,7 +55,7 @@ export const mapping = spec.mapping({
 });
 
 /** A group of heartbeat detectors stays in the initial state of Swim.tla, whose configuration has these nodes. */
-export const idleMapping = spec.mapping({ abstraction: () => initial, actions: {} });
+export const idleMapping = spec.mapping({ strict: true, abstraction: () => initial, actions: {} });
 
 const group = ['a', 'b', 'c', 'd'];
 const entries = (i: NodeId) =>

@@ -122,6 +122,7 @@ function rule({ node, before, after }: MappingContext): readonly Action[] {
 }
 
 export const cellsMapping = spec.mapping({
+  strict: true,
   abstraction,
   actions: { deliver: rule, input: rule, timer: rule, restart: rule, crash: () => [] },
 });

@@ -85,6 +85,7 @@ export function shardingMapping(cell: string): Mapping {
     return added(old.served, now.served).map((t) => ['Serve', t, numberOf(node)]);
   };
   return spec.mapping({
+    strict: true,
     abstraction,
     actions: {
       deliver: rule,

@@ -72,6 +72,7 @@ function steps(context: MappingContext): Actions {
 }
 
 export const collapsingMapping = spec.mapping({
+  strict: true,
   hidden: ['waited'],
   abstraction(world) {
     const cache = cacheOf(world);

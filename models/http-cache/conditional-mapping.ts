@@ -130,6 +130,7 @@ const responsesSent = foldSent<number, Message>(0, (count, { type }) =>
 );
 
 export const conditionalMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const page = pageIn(world);
     const completed = world.history.filter(({ outcome }) => outcome?.type === 'ok');

@@ -48,6 +48,7 @@ function steps(context: MappingContext): readonly Action[] {
 }
 
 export const fieldsMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => ({ headers: new Set(headersIn(world)) }),
   actions: { deliver: steps, timer: steps, input: steps, crash: steps },
 });

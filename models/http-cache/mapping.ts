@@ -55,6 +55,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const pages = pagesOf(world);
     const traffic = trafficIn(world);

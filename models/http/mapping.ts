@@ -46,6 +46,7 @@ type Action = ActionOf<typeof spec>;
 type Context<Type extends Event['type']> = MappingContext<Extract<Event, { type: Type }>>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const each = <T>(value: (client: NodeId) => T) =>
       new Map(world.protocol.clients.map((client) => [client, value(client)]));

@@ -72,6 +72,7 @@ function finished(context: MappingContext): Actions {
 }
 
 export const preconditionMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { resources, settings } = recoveredState<Server>(world, server);
     const resource = resources.get(pathsOf(world)[0] as string);

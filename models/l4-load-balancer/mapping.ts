@@ -122,6 +122,7 @@ function routesOf(world: World): readonly string[] {
 }
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const settings = settingsIn(world);
     const { published, sets } = sentOf(world.network.everSent as readonly Message[], settings);

@@ -27,6 +27,7 @@ type KeysOf = (world: World) => readonly string[];
 
 export const daemonMapping = (keysOf: KeysOf) =>
   spec.mapping({
+    strict: true,
     abstraction(world) {
       const keys = keysOf(world);
       const messages = (world.network.everSent as readonly Message[]).filter(isOfDaemon);

@@ -31,6 +31,7 @@ type Mapped = MappedOf<typeof spec>;
 const watched = (world: World): string => keysOf(world)[0] as string;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const entry = entryOf(world);
     const isLoading = entry !== undefined && entry.value === undefined;

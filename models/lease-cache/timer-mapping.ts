@@ -25,6 +25,7 @@ function steps({ node, event, effects, after }: MappingContext): Actions {
 }
 
 export const timerMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const keys = keysOf(world);
     return {

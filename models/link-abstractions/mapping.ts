@@ -67,13 +67,13 @@ export const mapping = defineSignature({
   module: 'PerfectLink',
   variables,
   actions: { ...shared, Deliver: ['m'] },
-}).mapping({ abstraction, actions: rulesWith('Deliver') });
+}).mapping({ strict: true, abstraction, actions: rulesWith('Deliver') });
 
 export const authenticatedMapping = defineSignature({
   module: 'AuthenticatedLink',
   variables,
   actions: { ...shared, DeliverTagged: ['m'] },
-}).mapping({ abstraction, actions: rulesWith('DeliverTagged') });
+}).mapping({ strict: true, abstraction, actions: rulesWith('DeliverTagged') });
 
 export function newlyDelivered({ node, before, after }: MappingContext): readonly Named[] {
   return deliveredTo(after, node).slice(deliveredTo(before, node).length);

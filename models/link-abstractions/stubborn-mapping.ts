@@ -40,6 +40,7 @@ function lost({ before, after }: MappingContext): readonly Action[] {
 }
 
 export const stubbornMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => ({
     kept: textsOf(world.protocol.clients.flatMap((node) => unackedAt(world, node))),
     wire: wireOf(world),

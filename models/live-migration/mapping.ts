@@ -40,6 +40,7 @@ type Batch = MessageOf<'Rows' | 'Fingerprints'>;
 const stores = ['x', 'y'];
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const plan = planOf(world);
     const [x, y] = [storeOf(world, 'x'), storeOf(world, 'y')];

@@ -14,6 +14,7 @@ const spec = defineSignature({
 });
 
 export const deregistrationMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { unacknowledged, deregistered, gone } = backendOf(world, backend) as Backend;
     const heard = balancersIn(world).filter((l) => heardBy(world, l, backend) > 0);

@@ -69,6 +69,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const requests = requestsOf(world);
     const ofEach = <T>(names: readonly string[], value: (name: string) => T) =>

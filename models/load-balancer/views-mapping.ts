@@ -42,6 +42,7 @@ function viewOf(world: World, backend: string) {
 
 /** `Set` is not an action of its own, but the update of one view in several actions. */
 export const viewsMapping = spec.mapping({
+  strict: true,
   hidden: ['strayed'],
   abstraction: (world) => ({
     view: new Map(backendsIn(world).map((backend) => [backend, viewOf(world, backend)])),

@@ -33,6 +33,7 @@ function linkIn(world: World) {
 }
 
 export const linkMapping = spec.mapping({
+  strict: true,
   abstraction: linkIn,
   actions: {
     deliver: actionsOf,

@@ -29,6 +29,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const { nodes } = world.protocol;
     const known = new Map(nodes.map((name) => [name, processIn(world, name)]));

@@ -100,6 +100,7 @@ function stateOf(world: World) {
 }
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const node = world.nodes.get(queueNode) as NodeWorld;
     const [key, records] = [node.state ?? node, world.nodes.get(repositoryNode)?.records];

@@ -73,6 +73,7 @@ function written(context: MappingContext): MappedOf<typeof spec> {
 }
 
 export const fairMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { waiting, turns, passed } = scheduleIn(world);
     return { waiting, turns, passed };

@@ -152,6 +152,7 @@ export function groupMapping(clusterOf: (world: World) => Cluster, names = billi
       .flatMap(actionsOf);
   };
   return spec.mapping({
+    strict: true,
     abstraction: (world) => ({
       ...foldFor(clusterOf(world))(logOf(world)),
       accepted: new Map(names.map((name) => [name, lastAccepted(world, name)])),

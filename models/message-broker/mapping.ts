@@ -38,6 +38,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const cluster = clusterOf(world);
     const messages = firstQueue(world);

@@ -31,6 +31,7 @@ const spec = defineSignature({
 type SpecAction = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const durable = serversOf(world).map((server) => durableOf(world, server));
     const { requests, begun } = sentIn(world);

@@ -83,6 +83,7 @@ function nowOf(world: World, view: View): number {
 }
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { view, variables } = abstracted(world);
     return { ...variables, now: nowOf(world, view) };

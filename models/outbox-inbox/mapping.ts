@@ -33,6 +33,7 @@ type Action = ActionOf<typeof spec>;
 type LogRecord = ShopRecord | QueueRecord | WarehouseRecord;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const placed = changesOf(world, 'shop');
     const applied = byOrder(world, changesOf(world, 'warehouse'));

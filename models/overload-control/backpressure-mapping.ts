@@ -55,6 +55,7 @@ const upFrom = (world: World, s: NodeId): readonly Credits[] =>
   );
 
 export const backpressureMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const [pipeline, stages] = [pipelineOf(world), stagesIn(world)];
     return {

@@ -30,6 +30,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const line = shedderOf(world)?.queue;
     const ofEach = (value: (world: World, r: string) => string) =>

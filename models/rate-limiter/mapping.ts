@@ -31,6 +31,7 @@ type Mapped = MappedOf<typeof spec>;
 type Delivery = MappingContext<Extract<Event, { type: 'deliver' }>>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const { limiters, alone } = setupOf<Setup>(world);
     const watched = watchedIn(world);

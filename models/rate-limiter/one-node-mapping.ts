@@ -54,6 +54,7 @@ export const tokenBucketScope = {
     variables: ['now', 'fullAt', 'passed'],
     actions,
   }).mapping({
+    strict: true,
     abstraction(world) {
       const { now, count: fullAt, passed } = stateOf<number>(world);
       return { now, fullAt, passed };
@@ -70,6 +71,7 @@ export const slidingWindowScope = {
     variables: ['at', 'before', 'current', 'passed'],
     actions,
   }).mapping({
+    strict: true,
     abstraction(world) {
       const { now, count, passed } = stateOf<slidingWindow.Windows>(world);
       const { before, current } = slidingWindow.windowsAt(count, now, rate);

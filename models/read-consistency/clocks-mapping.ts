@@ -56,6 +56,7 @@ const noLease = { request: 0, term: 0, left: 0 };
 const noBound = { request: 0, revision: 0, left: 0 };
 
 export const clocksMapping = spec.mapping({
+  strict: true,
   hidden: ['promised', 'leaseLag', 'boundLag', 'ended'],
   abstraction: (world) => {
     const { votes, replies } = trafficOf(world);

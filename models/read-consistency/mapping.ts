@@ -37,6 +37,7 @@ type Action = ActionOf<typeof spec>;
 const { sent } = messageReaders<Message>();
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const ofClients = (pick: (client: NodeId) => unknown) =>
       new Map(world.protocol.clients.map((client) => [client, pick(client)]));

@@ -46,6 +46,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const readIndexMapping = spec.mapping({
+  strict: true,
   hidden: ['elected', 'known', 'reads'],
   abstraction: (world) => {
     const { terms, rounds, replies } = trafficOf(world);

@@ -51,6 +51,7 @@ interface Logged {
 }
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const sagas = sagasIn(world);
     return {

@@ -71,6 +71,7 @@ function delivered({ event, before, after }: MappingContext): Mapped {
 }
 
 export const alertMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => ({ recent: alertOf(world).recent, page: pageOf(world) }),
   actions: {
     timer: ({ node, before }) => (node === 'collector' ? ['Tick', currentSample(before)] : stutter),
@@ -131,6 +132,7 @@ export const alertAlone = {
     return [...samples, ...ofEngineer].map((given) => input('alert', given));
   },
   mapping: spec.mapping({
+    strict: true,
     abstraction: stateAlone,
     actions: {
       input({ event }): Mapped {

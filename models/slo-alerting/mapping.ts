@@ -26,6 +26,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const ofEach = <T>(value: (h: NodeId) => T) =>
       new Map(hostsIn(world).map((h) => [h, value(h)]));

@@ -26,6 +26,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   // secrecy.ts leaks the keys at the end of a run.
   abstraction: (world) => ({ ...handshakesIn(world), aborted: abortedIn(world), leaked: false }),
   actions: {

@@ -129,6 +129,7 @@ const sidesOf = cached((world: World) => {
 });
 
 export const recordMapping = spec.mapping({
+  strict: true,
   hidden: ['given'],
   abstraction(world) {
     const all = sidesOf(world);

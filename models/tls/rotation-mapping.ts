@@ -77,6 +77,7 @@ const mapping = defineSignature({
   variables: ['ages', 'shown', 'down'],
   actions: { Install: [], Tick: [] },
 }).mapping({
+  strict: true,
   abstraction(world) {
     const server = serverIn(world);
     const ages = new Set(server.credentials.map(({ from }) => today - from));

@@ -37,11 +37,7 @@ test('the report names the sources, and the text that became numbers', async () 
 describe('the order of a writer', () => {
   const granted = [at(1, 'won node=a'), at(2, 'won node=b'), at(2, 'quit node=a')];
 
-  test('holds in the log of a node that names several, unless they are declared as writers', async () => {
-    expect(await check({ 'a.log': granted })).toMatchObject({
-      failure: { line: 2 },
-      remarks: expect.arrayContaining([expect.stringContaining('but ok if each node')]),
-    });
+  test('is that of each node if nodes are declared as writers', async () => {
     expect(await check({ log: granted }, '--node-field', 'node')).toMatchObject({
       verdict: 'ok',
       remarks: expect.arrayContaining([expect.stringContaining('but violation if')]),
@@ -66,17 +62,16 @@ describe('the order of a writer', () => {
     expect((await check({ log }, ...named, '--node-field', 'id')).verdict).toBe('ok');
   });
 
-  test('holds in the log of another process, unless the file looks like a merge', async () => {
-    expect(await check({ 'arbiter.log': granted })).toMatchObject({
-      verdict: 'violation',
-      remarks: expect.arrayContaining([expect.stringContaining('but ok if each node')]),
-    });
-    expect(await check({ 'all-nodes.log': granted })).toMatchObject(unknown('fileOrder'));
-    const sorted = [1, 2, 3].flatMap((second) =>
-      ['quit', 'won'].map((event) => at(second, `${event} node=${second === 2 ? 'b' : 'a'}`)),
-    );
-    expect(await check({ 'arbiter.log': sorted })).toMatchObject(unknown('sorted by its text'));
-  });
+  test.each(['a.log', 'arbiter.log', 'all-nodes.log'])(
+    'is not settled by the name %s',
+    async (name) => {
+      expect(await check({ [name]: granted })).toMatchObject(unknown('fileOrder'));
+      const sorted = [1, 2, 3].flatMap((second) =>
+        ['quit', 'won'].map((event) => at(second, `${event} node=${second === 2 ? 'b' : 'a'}`)),
+      );
+      expect(await check({ [name]: sorted })).toMatchObject(unknown('sorted by its text'));
+    },
+  );
 
   test('is in doubt at tied times if any argument may name the writer', async () => {
     const log = (second: number) => [at(1, 'up id=a'), at(2, 'up id=b'), at(second, 'down id=a')];

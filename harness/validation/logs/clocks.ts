@@ -91,11 +91,11 @@ export class Clocks {
       : [];
   }
 
-  assumptions(): readonly string[] {
+  assumptions(countsSeconds = false): readonly string[] {
     const all = [...this.#examples.values()];
     const unzoned = all.some(({ kind }) => kind === 'absolute') ? 'as UTC' : 'as one zone';
     const said = all.flatMap(({ kind, zone, offset }) => {
-      if (kind === 'count') return ['as milliseconds on a common clock'];
+      if (kind === 'count') return [`as ${countsSeconds ? '' : 'milli'}seconds on a common clock`];
       return [
         ...(kind === 'yearless' ? ['no year, so within six months of the first'] : []),
         ...(kind === 'dateless' ? ['no date, so within 12 hours of the first'] : []),

@@ -54,6 +54,20 @@ export function rotatedLogs(files: readonly LogFile[]): readonly (readonly LogFi
   });
 }
 
+/** The first number that each log's parts skip, as `a.log.1` between `a.log.2` and `a.log`. */
+export function missingParts(
+  files: readonly LogFile[],
+): readonly { older: LogFile; name: string }[] {
+  const numberOf = ({ name }: LogFile): number =>
+    unzipped(name) === unrotated(name) ? 0 : Number(rotation.exec(unzipped(name))?.[1]);
+  return rotatedLogs(files).flatMap((parts) => {
+    const numbers = new Set(parts.map(numberOf).filter((number) => number >= 0));
+    const least = Math.min(...numbers);
+    const older = parts.find((part) => numberOf(part) > least && !numbers.has(numberOf(part) - 1));
+    return older ? [{ older, name: `${unrotated(older.name)}.${numberOf(older) - 1}` }] : [];
+  });
+}
+
 export interface NodeName {
   readonly name: string;
   /** Whether it is a number, or the only candidate that the specification or the mapping has. */

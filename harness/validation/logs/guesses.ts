@@ -53,7 +53,8 @@ export function likeliestInterpretation({ files, mapping, clocks }: Evidence): I
       parts.some((file) => file.isMixed && file.hosts.size === 1 && file.backwardSteps > 0),
   );
   const byNode = new Set(split.flat());
-  return { logs, writerOf: (file) => (byNode.has(file) ? 'node' : 'host') };
+  const countsSeconds = mapping.timeUnit === 's' && files[0]?.first?.kind === 'count';
+  return { logs, countsSeconds, writerOf: (file) => (byNode.has(file) ? 'node' : 'host') };
 }
 
 /** A skew within one log can only be that of its nodes. */
@@ -74,6 +75,7 @@ export function guessesOf(evidence: Evidence, chosen: Interpretation): readonly 
     ...aboutConcatenation(evidence, chosen),
     ...aboutParts(evidence, chosen),
     ...aboutZones(evidence, chosen),
+    ...aboutUnit(evidence),
   ];
 }
 
@@ -126,29 +128,13 @@ function isNamedAfterNode(file: LogFile, names: NodeNames): boolean {
   return [...(names.get(file)?.values() ?? [])].every(({ isCertain }) => isCertain);
 }
 
-/** Names that a merge may have, since they name no process. */
-const collectiveName =
-  /^(logs?|out(put)?|std(in|out|err)|trace|events|run|test|-)?[\d_-]*(\.|$)|(^|[^a-z])(all|both|merged?|combined|joined|sorted|cluster|nodes|servers)([^a-z]|$)/i;
-/** This many lines with the time of the line before are often in alphabetical order by chance. */
-const chanceTiesMax = 2;
-
 function tiesOf({ length, forwardSteps }: LogFile): number {
   return length - 1 - forwardSteps;
 }
 
-/** A file that names several nodes has one writer, unless its name or its order is that of a merge. */
-function hasOneWriter(file: LogFile, names: NodeNames): boolean {
-  const { name, isMixed, isGrouped, isSorted } = file;
-  const isMerge =
-    collectiveName.test(name.replace(/.*[\\/]/, '')) ||
-    isGrouped ||
-    (isSorted && tiesOf(file) > chanceTiesMax);
-  return isNamedAfterNode(file, names) || (isMixed && !isMerge);
-}
-
 /** The node of a line may be its writer, or only its subject. */
 function* aboutWriters(
-  { mapping, names }: Evidence,
+  { mapping }: Evidence,
   { logs, writerOf }: Interpretation,
 ): Generator<Guess> {
   const mixed = logs.filter((parts) => parts.some(({ isMixed }) => isMixed)).flat();
@@ -161,7 +147,6 @@ function* aboutWriters(
       reading: `each node wrote its own lines of ${namesOf(whole)}`,
       hint: writerHint,
       against: 'violation',
-      isRemark: !mapping.skew && whole.every((file) => hasOneWriter(file, names)),
       change: swapped(whole, 'node'),
     };
   const split = mixed.filter(
@@ -182,7 +167,7 @@ function* aboutSorting({ files, names }: Evidence, { writerOf }: Interpretation)
   for (const file of files) {
     const { name, nodes, hosts, subjects, shared, isSorted, first } = file;
     if (first === undefined || writerOf(file) === 'file') continue;
-    if (hosts.size === 1 && isNamedAfterNode(file, names)) continue;
+    if (hosts.size === 1 && !file.isMixed && isNamedAfterNode(file, names)) continue;
     const lacksNodes = hosts.size === 1 && nodes.has(undefined) && !file.needsNode;
     const fields = [...shared].flatMap(([field, values]) => (isSeveral(values) ? [field] : []));
     const candidates = lacksNodes ? [...(isSeveral(subjects) ? [undefined] : []), ...fields] : [];
@@ -207,7 +192,6 @@ function* aboutSorting({ files, names }: Evidence, { writerOf }: Interpretation)
         reading: `${name} was sorted by its text, which reorders lines with one time`,
         hint: 'pass the original files, or confirm the order with "fileOrder": true in the mapping',
         against: 'violation',
-        isRemark: hosts.size === 1 && writerOf(file) === 'host' && hasOneWriter(file, names),
         change: { writerOf: (each) => (each === file ? 'tie' : writerOf(each)) },
       };
   }
@@ -308,8 +292,9 @@ function* aboutParts({ names }: Evidence, { logs }: Interpretation): Generator<G
 
 /** Logs of one run cover the same time. If they do so only when moved by half hours, their zones may differ. */
 function* aboutZones({ mapping, clocks }: Evidence, { logs }: Interpretation): Generator<Guess> {
-  if (mapping.skew !== undefined) return;
-  const hint = 'add the offsets to the times, or confirm with --skew that the clocks agree';
+  // A skew of 0 is the default, so stating it can only confirm that the clocks agree.
+  if (mapping.sameZone === true || mapping.skew === 0) return;
+  const hint = 'add the offsets to the times, or put "sameZone": true in the mapping';
   for (const offset of clocks.otherOffsets())
     yield {
       reading: `the times without a zone are in ${utcPlus(offset)}, like others`,
@@ -344,6 +329,17 @@ function* aboutZones({ mapping, clocks }: Evidence, { logs }: Interpretation): G
       hint,
       change: { offsetOf: (file) => offsets.get(file) ?? 0 },
     };
+}
+
+/** The unit of a number matters only beside a skew, which is in milliseconds. */
+function* aboutUnit({ files, mapping }: Evidence): Generator<Guess> {
+  const file = files.find(({ hasFractions }) => hasFractions);
+  if (file === undefined || !mapping.skew || mapping.timeUnit !== undefined) return;
+  yield {
+    reading: `the times of ${file.name} are seconds`,
+    hint: 'put "timeUnit": "s" or "ms" in the mapping',
+    change: { countsSeconds: true },
+  };
 }
 
 function namesOf(files: readonly LogFile[]): string {

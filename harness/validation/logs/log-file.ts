@@ -44,6 +44,8 @@ export class LogFile {
   /** The times of the first and the last event. */
   first: Timestamp | undefined;
   last: Timestamp | undefined;
+  /** Whether a time is a number with a fraction, and no Unix time. */
+  hasFractions = false;
   backwardSteps = 0;
   forwardSteps = 0;
   /** The values of each placeholder that all events have. Any of these may name the writer. */
@@ -89,6 +91,7 @@ export class LogFile {
     this.hosts.add(host);
     this.#events.push(event);
     if (time === undefined) return;
+    this.hasFractions ||= time.kind === 'count' && time.text.includes('.');
     const { last = time } = this;
     const form = formOf(time);
     const finest = this.#finest.has(form) ? this.#finest.get(form) : time.resolution;

@@ -19,6 +19,10 @@ export interface LogMapping {
   readonly node?: string | undefined;
   /** The largest difference between two nodes' clocks, in milliseconds. */
   readonly skew?: number | undefined;
+  /** The unit of times that are neither dates nor Unix times. Absent: most likely milliseconds. */
+  readonly timeUnit?: 's' | 'ms' | undefined;
+  /** Whether all times without a zone are in one, which is UTC if others have a zone. */
+  readonly sameZone?: boolean | undefined;
   /** Whether one process wrote each file, whatever nodes and hosts its lines name. */
   readonly fileOrder?: boolean | undefined;
   /** By message or pattern. The first rule that applies is used. A message without rules is no event. */
@@ -37,6 +41,8 @@ const ownFields: readonly string[] = [
   'time',
   'node',
   'skew',
+  'timeUnit',
+  'sameZone',
   'fileOrder',
   'events',
   'values',
@@ -57,11 +63,16 @@ const headerFields: readonly string[] = [
 export function parseMapping(text: string, file: string): LogMapping {
   try {
     const json = objectOf(parseJson(text), 'a mapping', [...ownFields, ...headerFields]);
-    const { message, time, node, skew, fileOrder, events = {}, values = {}, ...header } = json;
+    const { message, time, node, skew, timeUnit, sameZone, fileOrder, ...rest } = json;
+    const { events = {}, values = {}, ...header } = rest;
     if (skew !== undefined && !(typeof skew === 'number' && skew >= 0 && Number.isFinite(skew)))
       throw new TypeError('skew must be a number of milliseconds, at least 0');
     if (fileOrder !== undefined && typeof fileOrder !== 'boolean')
       throw new TypeError('fileOrder must be true or false');
+    if (sameZone !== undefined && typeof sameZone !== 'boolean')
+      throw new TypeError('sameZone must be true or false');
+    if (timeUnit !== undefined && timeUnit !== 's' && timeUnit !== 'ms')
+      throw new TypeError('timeUnit must be "s" or "ms"');
     const rules = Object.entries(objectOf(events, 'events')).map(
       ([name, each]) => [name, rulesOf(each, name)] as const,
     );
@@ -70,6 +81,8 @@ export function parseMapping(text: string, file: string): LogMapping {
       time: nameOf(time, 'time'),
       node: nameOf(node, 'node'),
       skew,
+      timeUnit,
+      sameZone,
       fileOrder,
       events: new Map(rules),
       values: new Map(Object.entries(objectOf(values, 'values'))),

@@ -94,6 +94,9 @@ function criEnvelope(text: string): Envelope | undefined {
 function jsonEnvelope(outer: Fields): Envelope | undefined {
   const { log, MESSAGE, stream, msg, message } = outer;
   if (typeof MESSAGE === 'string') return { outer, content: MESSAGE, isPartial: false };
+  // journald writes a message with control characters, such as colours, as a list of bytes.
+  if (Array.isArray(MESSAGE) && MESSAGE.every(Number.isInteger))
+    return { outer, content: new TextDecoder().decode(Uint8Array.from(MESSAGE)), isPartial: false };
   if (typeof log !== 'string' || stream === undefined || (msg ?? message) !== undefined)
     return undefined;
   // Other collectors use these fields too and drop the line break, so its absence does not prove a split.

@@ -87,6 +87,9 @@ export class Messages {
       return this.#mayBeEvent(record)
         ? { kind: 'unread', why: `is ${damage}` }
         : { kind: 'other', label: damage };
+    // journald writes null for a long message, unless journalctl is given --all.
+    if (record.fields.MESSAGE !== undefined && record.json !== undefined)
+      return { kind: 'unread', why: 'has no readable message (try journalctl --all)' };
     const own = this.#messageOf(record, this.#names);
     const inHead = candidatesIn(head);
     const candidates =
@@ -202,16 +205,12 @@ export class Messages {
       return json === undefined && /\bactions?["']?\s*[:=]/.test(text) ? 'is not JSON' : undefined;
     const short = compact(message ?? text);
     const near = this.#events.find(({ key, pattern, compacted }) => {
-      if (message === undefined) return isMentioned(pattern, text) || isMentioned(compacted, short);
-      if (matchOf(compacted, short, true) !== undefined) return true;
-      if (pattern.names.length > 0 && matchOf(pattern, message, true) !== undefined) return true;
+      if (isMentioned(pattern, message ?? text) || isMentioned(compacted, short)) return true;
+      if (message === undefined) return false;
       if (Math.abs(message.length - key.length) <= 2 && letters(message) === letters(key))
         return true;
-      if (!text.includes(key)) return false;
-      // The message has further lines, or holds a whole record, or a repeated field has replaced it.
+      // A repeated field has replaced the message.
       const quoted = `"${key}"`;
-      if (message.split(/[\n\t\0]/, 1)[0] === key) return true;
-      if (message.includes(quoted)) return /"\s*:\s*"|="/.test(message);
       return json?.includes(quoted) === true && !JSON.stringify(fields).includes(quoted);
     });
     return near && `resembles the event ${JSON.stringify(near.key)}, but does not match it`;

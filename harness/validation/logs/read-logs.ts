@@ -10,6 +10,8 @@ import { Clocks } from './clocks.ts';
 import { type Indented, meaningsOf } from './continuations.ts';
 import { Edges } from './edges.ts';
 import { type NodeNames, nodeNames } from './file-names.ts';
+import { ForeignStrings } from './foreign-strings.ts';
+import { isLogged, notALog, noticeIn, rotationGaps } from './gaps.ts';
 import { type Evidence, guessesOf, likeliestInterpretation } from './guesses.ts';
 import { Leads } from './leads.ts';
 import { formOf, LogFile, type StoredEvent } from './log-file.ts';
@@ -77,6 +79,7 @@ class LogReader {
   readonly #clocks = new Clocks();
   readonly #leads = new Leads();
   readonly #sources = new Sources();
+  readonly #foreign = new ForeignStrings();
   readonly #ambiguous: Evidence['ambiguous'] = {};
   /** By their JSON. */
   readonly #templates = new Map<string, Template>();
@@ -92,8 +95,10 @@ class LogReader {
     const log = new LogFile(file, this.#scratch);
     this.#files.push(log);
     let followsEvent = false;
+    let lastEvent: LogRecord | undefined;
     let cutOff: Unread | undefined;
-    let [hasFields, hasBrace] = [false, false];
+    let firstLine: number | undefined;
+    let [hasFields, hasBrace, isLog] = [false, false, false];
     const edges = new Edges();
     for (const { record, meaning: own, only } of meaningsOf(records, this.#messages)) {
       edges.add(record);
@@ -101,6 +106,8 @@ class LogReader {
       cutOff = undefined;
       hasFields ||= record.json !== undefined;
       hasBrace ||= record.text === '{';
+      firstLine ??= record.line;
+      isLog ||= own.kind !== 'other' || own.hasRule === true || isLogged(record);
       if (isHeader(record)) {
         this.#addHeader(record, file);
         continue;
@@ -111,7 +118,11 @@ class LogReader {
           ? { kind: 'unread', why: 'stands for repeated lines' }
           : own;
       followsEvent = meaning.kind === 'event';
-      if (meaning.kind === 'other') this.#skipped.other(meaning.label);
+      if (followsEvent) lastEvent = record;
+      const notice =
+        meaning.kind === 'other' && !meaning.hasRule ? noticeIn(record, log, lastEvent) : undefined;
+      if (notice !== undefined) this.#skipped.notice(notice);
+      else if (meaning.kind === 'other') this.#skipped.other(meaning.label);
       else if (meaning.kind === 'event')
         this.#errors.attempt(`${file}:${line}`, () => this.#addEvent(record, meaning, log, only));
       else {
@@ -122,6 +133,7 @@ class LogReader {
     }
     log.edges = edges.times(log.first?.kind, this.#mapping.time);
     if (cutOff !== undefined) this.#skipped.cutOff(cutOff);
+    if (!isLog && firstLine !== undefined) this.#skipped.gap(notALog(file, firstLine));
     if (hasBrace && !hasFields && log.length === 0)
       throw new TraceError(
         `${file} has no line with a JSON object; a log must have one on each line`,
@@ -189,6 +201,7 @@ class LogReader {
           ? { values: this.#valuesOf(names, asText), node: this.#nodeOf(key, asText, log) }
           : undefined,
     };
+    this.#foreign.add(event);
     log.add(event, this.#clocks.add(first?.time, at, log.last), record.text);
   }
 
@@ -256,13 +269,15 @@ class LogReader {
     this.#errors.throwAny();
     const files = this.#files.filter(({ length }) => length > 0);
     if (files.length === 0 && events.size === 0) throw this.#needsMapping(loaded);
-    const skewNanos = BigInt(Math.ceil(skew * 1e6));
+    for (const gap of rotationGaps(this.#files)) this.#skipped.gap(gap);
     const strings = stringsOf(loaded);
     const names = nodeNames(this.#files, (name) => strings.has(name) || mapping.values.has(name));
     const ascending = new Set(
       files.filter((file) => file.backwardSteps === 0).map(({ name }) => name),
     );
     const interpreted = (how: Interpretation) => {
+      // Such numbers are read as milliseconds, so the skew shrinks instead.
+      const skewNanos = BigInt(Math.ceil(skew * (how.countsSeconds ? 1e3 : 1e6)));
       const writers = writersOf(how, this.#scratch);
       const { remarks, decoded } = mergeByTime(writers, skewNanos, this.#scratch);
       const order = { isFileOrder: writers.length <= 1, ascending, skewNanos, clocks };
@@ -314,6 +329,11 @@ class LogReader {
     const templates = [...this.#templates.values()];
     // Without rules, the values are whole parts of a trace's line, which have no replacements.
     const replacements = this.#mapping.events.size === 0 ? new Map() : this.#mapping.values;
+    const isKnown = (text: string): boolean =>
+      this.#mapping.events.size === 0 ||
+      strings.has(text) ||
+      replacements.has(text) ||
+      spec.actions.has(text);
     return (stored) => {
       const { line, template, time, text: shown } = stored;
       const log = this.#files[stored.file] as LogFile;
@@ -343,7 +363,7 @@ class LogReader {
       const caveat =
         node?.isCertain === false
           ? `the line names no node, and ${JSON.stringify(node.name)} is a guess from its path or host; use --node-field, name the file after a node of the specification, or replace the name through "values" in the mapping`
-          : odd;
+          : (odd ?? this.#foreign.caveatOf(stored, logged, isKnown));
       return {
         ...readAt(`${file}:${line}`, () => eventOf(first)),
         readings,

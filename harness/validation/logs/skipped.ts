@@ -11,8 +11,15 @@ export interface Unread {
   readonly line: number;
   /** Continues the place: `is malformed`. */
   readonly why: string;
+  /** The whole doubt, if it is not about one line. */
+  readonly text?: string;
   /** The time of the event before it in the file, in nanoseconds. */
   readonly notBefore: bigint | undefined;
+}
+
+/** A logger's notice that it dropped lines. If they are another program's, only a violation is in doubt. */
+export interface Notice extends Unread {
+  readonly isOwn: boolean;
 }
 
 /** What is known about the order of events, once all are read. */
@@ -36,6 +43,9 @@ export class Skipped {
   readonly #first = new Map<string, Unread>();
   #unreadCount = 0;
   readonly #cutOff: Unread[] = [];
+  readonly #gaps: Unread[] = [];
+  /** By file: the first notice that lines of some other program were dropped. */
+  readonly #notices = new Map<string, Unread>();
 
   /** A line that is no event. */
   other(label: string): void {
@@ -54,6 +64,17 @@ export class Skipped {
   cutOff(line: Unread): void {
     this.other('cut off');
     this.#cutOff.push(line);
+  }
+
+  /** Lines that are missing from the files. */
+  gap(gap: Unread): void {
+    this.#gaps.push(gap);
+  }
+
+  notice(line: Notice): void {
+    this.other('notice of dropped lines');
+    const first = line.isOwn ? this.#first : this.#notices;
+    if (!first.has(line.file)) first.set(line.file, line);
   }
 
   /** The labels by frequency. */
@@ -75,9 +96,10 @@ export class Skipped {
 
   /** See `Trace.doubt`. A failure stands if it certainly precedes every line that was not read. */
   doubt(order: Order, failed?: TraceEvent): string | undefined {
-    const lines = [...this.#first.values(), ...(failed === undefined ? [] : this.#cutOff)];
+    const minor = failed === undefined ? [] : [...this.#cutOff, ...this.#notices.values()];
+    const lines = [...this.#first.values(), ...this.#gaps, ...minor];
     const found = lines.find((line) => failed === undefined || !precedes(failed, line, order));
-    if (found === undefined) return undefined;
+    if (found === undefined || found.text !== undefined) return found?.text;
     const more = this.#unreadCount > 1 ? ` (${this.#unreadCount} lines cannot be read)` : '';
     return `${found.file}:${found.line} ${found.why}, and may be an event that changes the verdict${more}: repair the line, or add a rule for it`;
   }

@@ -65,7 +65,7 @@ export class Sources {
         .join(', ');
     const topics: Readonly<Record<string, readonly string[]>> = {
       event: from('event'),
-      time: [...from('time'), ...(writers > 1 ? clocks.assumptions() : [])],
+      time: [...from('time'), ...(writers > 1 ? clocks.assumptions(how.countsSeconds) : [])],
       node: [...from('node'), listed(named)],
       order: [
         listed(ordersOf(how)),

@@ -109,7 +109,7 @@ export function parseTime(value: unknown): Timestamp | undefined {
   if (typeof value === 'number') return fromNumber(value);
   if (typeof value !== 'string') return undefined;
   if (!/^-?\d{1,21}(\.\d+)?(e[-+]?\d{1,3})?$/.test(value)) return dateIn(value);
-  const time = fromNumber(Number(value));
+  const time = fromNumber(Number(value), /^\d+\.\d+$/.test(value) ? value : undefined);
   const isNanos = time?.kind === 'absolute' && isLongInteger(value);
   return isNanos ? { ...time, nanos: BigInt(value), resolution: 1n, text: value } : time;
 }
@@ -118,7 +118,7 @@ export function parseTime(value: unknown): Timestamp | undefined {
 const units: readonly number[] = [1e9, 1e6, 1e3, 1];
 
 /** A number is a Unix time in the unit that puts it between the years 2001 and 2100. */
-function fromNumber(value: number): Timestamp | undefined {
+function fromNumber(value: number, text = String(value)): Timestamp | undefined {
   if (!Number.isFinite(value)) return undefined;
   const epochUnit = units.find((unit) => value * unit >= 1e18 && value * unit < 4.1e18);
   const unit = epochUnit ?? 1e6;
@@ -126,11 +126,13 @@ function fromNumber(value: number): Timestamp | undefined {
   // A double has about a microsecond of precision at today's Unix time, so finer digits are noise.
   const grain = epochUnit === undefined ? 1 : 1e3;
   const fraction = Math.round(((value - whole) * unit) / grain) * grain;
+  const decimals = text.includes('e') ? Infinity : (text.split('.')[1]?.length ?? 0);
+  const digit = Number.isInteger(value) && decimals === Infinity ? unit : unit / 10 ** decimals;
   return {
     nanos: BigInt(whole) * BigInt(unit) + BigInt(fraction),
-    resolution: BigInt(Number.isInteger(value) ? Math.max(unit, grain) : grain),
+    resolution: BigInt(Math.max(Math.round(digit), grain)),
     kind: epochUnit === undefined ? 'count' : 'absolute',
-    text: String(value),
+    text,
   };
 }
 

@@ -20,6 +20,8 @@ export interface Interpretation {
   eventsOf?(file: LogFile): Iterable<StoredEvent>;
   /** Replaces an event by its other reading, or drops it. */
   reread?(event: StoredEvent, file: LogFile): StoredEvent | undefined;
+  /** Whether the numbers that are no Unix times count seconds, and not milliseconds. */
+  readonly countsSeconds?: boolean;
   /** The offset from UTC of a file's times that have none, in minutes. */
   offsetOf?(file: LogFile): number;
 }

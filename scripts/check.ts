@@ -17,7 +17,7 @@ import { checkFileOrTool } from './check/check-tool.ts';
 import { countsOf, updateExpected } from './check/update-expected.ts';
 import { watch } from './check/watch.ts';
 import { CommandError } from './command/command-error.ts';
-import { exitCodeOfCheck, exitCodes } from './command/exit-codes.ts';
+import { exitCodeOfCheck, exitCodes, reported, verdictOf } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
 import { colors, command, plain, plural, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
@@ -92,9 +92,9 @@ export async function check(
   if (options.update === true) return update(argument, results, options);
   if (options.json === true)
     printJson({
-      verdict: verdictOfChecks(results),
+      verdict: verdictOf(exitCode) === 'error' ? 'error' : verdictOfChecks(results),
       exitCode,
-      results,
+      results: results.map(reported),
       ...(remarks.length === 0 ? {} : { remarks }),
     });
   else if (failed !== undefined) print(reproduce(failed));
@@ -169,7 +169,7 @@ function printResult(result: CheckResult, isUpdating: boolean): void {
   const { verdict, config, violated } = result;
   const isExpected = isAsExpected(result);
   const remark = verdict !== 'ok' && isExpected ? `${violated ?? verdict}, as expected` : violated;
-  print(searchLine(config, remark, result));
+  print(searchLine(config, remark, reported(result)));
   if (isExpected) return;
   for (const text of [result.error, result.story]) if (text !== undefined) print(plain(text));
   const differences = result.differences ?? [];

@@ -14,7 +14,7 @@ import {
 } from '../harness/conformance/api.ts';
 import { refuseOutputsOfTlc } from './check/check-flags.ts';
 import { CommandError } from './command/command-error.ts';
-import { exitCodeOfCheck, exitCodes, verdictOf } from './command/exit-codes.ts';
+import { exitCodeOfCheck, exitCodes, reported, verdictOf } from './command/exit-codes.ts';
 import {
   colors,
   command,
@@ -164,7 +164,7 @@ async function compareWithEngine(
   options: TlcCommandOptions,
 ): Promise<Pick<Comparison, 'engine' | 'differences'> & { readonly caveats: readonly Caveat[] }> {
   const missing = missingModule(result.verdict === 'unknown' ? result.error : undefined);
-  const other = typed.incomparable;
+  const other = result.exitCode === exitCodes.system ? 'TLC did not finish' : typed.incomparable;
   if (!options.compare || missing !== undefined || other !== undefined) {
     const remarks = [
       ...(missing === undefined ? [] : [missing]),
@@ -207,7 +207,7 @@ function runOf({ spec, config }: Target, { java, jar, typed, modules }: Common):
 
 function printComparison(comparison: Comparison, alone: boolean): void {
   const { tlc: result, engine, differences, remarks } = comparison;
-  print(searchLine(result.config, result.violated, result));
+  print(searchLine(result.config, result.violated, reported(result)));
   for (const warning of result.warnings) print(indent(plain(`TLC warns: ${warning}`)));
   if (result.error !== undefined && !isAsExpected(result)) print(indent(plain(result.error)));
   if (alone && result.story !== undefined && !isAsExpected(result))
@@ -237,7 +237,7 @@ function printSummary(comparisons: readonly Comparison[]): void {
       ],
       comparisons.map(({ tlc: result, engine, differences }) => [
         plain(result.config),
-        result.verdict,
+        reported(result).verdict,
         count(result.distinct),
         count(result.generated),
         count(result.depth),
@@ -259,8 +259,8 @@ function exitCodeOfAll(comparisons: readonly Comparison[]): number {
 
 function toJson({ tlc: result, engine, differences, remarks }: Comparison): object {
   return {
-    tlc: result,
-    ...(engine === undefined ? {} : { engine }),
+    tlc: reported(result),
+    ...(engine === undefined ? {} : { engine: reported(engine) }),
     differences,
     ...(remarks.length === 0 ? {} : { remarks }),
   };

@@ -65,3 +65,4 @@ export { codeOf, useVocabulary } from './values/intern.ts';
 export { fromItf, toItf } from './values/itf.ts';
 export { show, showPretty } from './values/print.ts';
 export { type Value, Tag } from './values/value.ts';
+export { verdictOfExitCode } from './exit-verdict.ts';

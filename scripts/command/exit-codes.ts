@@ -4,6 +4,7 @@
  * shell's, and 2 to 4 are Lockstep's own. No other file defines an exit code.
  */
 import { type CheckResult, isAsExpected, type Verdict } from '../../harness/conformance/api.ts';
+import { verdictOfExitCode } from '../../harness/tla/api.ts';
 
 export const exitCodes = {
   ok: 0,
@@ -39,17 +40,18 @@ export const exitCodes = {
 
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
-/**
- * The verdict that a model checker's exit code stands for. Any code without a verdict is `unknown`.
- */
-export function verdictOf(exitCode: number): Verdict {
-  if (exitCode === exitCodes.ok) return 'ok';
+/** The verdict that a model checker's exit code stands for. */
+export function verdictOf(exitCode: number): Verdict | 'error' {
   if (exitCode === exitCodes.disagreement) return 'violation';
-  if (exitCode >= exitCodes.assumption && exitCode <= exitCodes.assertion) return 'violation';
-  if (exitCode >= exitCodes.evaluation && exitCode <= exitCodes.livenessEvaluation) {
-    return 'violation';
-  }
-  return 'unknown';
+  return exitCode === exitCodes.vacuous ? 'vacuous' : verdictOfExitCode(exitCode);
+}
+
+/** The result as `check` and `tlc` report it. An error that a model expects stays its violation. */
+export function reported<Result extends CheckResult>(
+  result: Result,
+): Omit<Result, 'verdict'> & { readonly verdict: Verdict | 'error' } {
+  const isError = verdictOf(result.exitCode) === 'error' && !isAsExpected(result);
+  return isError ? { ...result, verdict: 'error' } : result;
 }
 
 /** The default exit code of a verdict. */

@@ -13,7 +13,7 @@ import {
   isAsExpected,
 } from '../../harness/conformance/api.ts';
 import { check, type Specification } from '../../harness/tla/api.ts';
-import { exitCodeOfCheck, exitCodes, verdictOf } from '../command/exit-codes.ts';
+import { exitCodeOfCheck, exitCodes, reported, verdictOf } from '../command/exit-codes.ts';
 import { bracket, command, count, duration, plain, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
 import { type EngineRun, engineHost, loadFile } from '../engine/engine.ts';
@@ -65,7 +65,8 @@ export async function distributed(
   const bad = results.find((result) => !isAsExpected(result));
   const exitCode = bad === undefined ? exitCodes.ok : exitCodeOfCheck(bad);
   if (options.json === true) {
-    printJson({ verdict: verdictOf(exitCode), exitCode, jar: tools.jar, results });
+    const verdict = bad?.exitCode === exitCode ? shown(bad).verdict : verdictOf(exitCode);
+    printJson({ verdict, exitCode, jar: tools.jar, results: results.map(shown) });
   } else if (bad !== undefined) print(reproduce(targets[results.indexOf(bad)] as Target, tools));
   return exitCode;
 }
@@ -143,7 +144,7 @@ function expectedOf(result: CheckResult, expected: Expected | undefined): CheckR
 function report(result: CheckResult): void {
   const finding = result.violated === undefined ? '' : ` ${plain(result.violated)}`;
   print(
-    `${bracket(result.verdict)} ${plain(result.config)}${finding}  ${count(result.distinct)} distinct  ${count(result.generated)} generated  ${duration(result.seconds)}`,
+    `${bracket(shown(result).verdict)} ${plain(result.config)}${finding}  ${count(result.distinct)} distinct  ${count(result.generated)} generated  ${duration(result.seconds)}`,
   );
   for (const difference of result.differences ?? []) print(`  ${plain(difference)}`);
   if (isAsExpected(result)) return;
@@ -162,4 +163,10 @@ function elsewhere(run: Pick<DistributedOptions, 'port' | 'host'>): string {
 function reproduce({ spec, config }: Target, { repeated }: Tools): string {
   const words = [shortPath(spec), '--config', shortPath(config), '--distributed', ...repeated];
   return command('npx', 'lockstep', 'tlc', ...words);
+}
+
+/** Distributed TLC ends with its general error code after a violation that it does not name. */
+function shown(result: CheckResult): ReturnType<typeof reported<CheckResult>> {
+  const isUnnamed = result.verdict === 'violation' && result.exitCode === exitCodes.tlcError;
+  return isUnnamed ? result : reported(result);
 }

@@ -30,8 +30,7 @@ export interface TlcRun {
 export function outcomeOf(run: TlcRun): TlcResult {
   const { messages } = run;
   const exitCode = exitCodeOf(run);
-  const verdict =
-    exitCode === exitCodes.ok && !has(messages, codes.success) ? 'unknown' : verdictOf(exitCode);
+  const verdict = searchVerdict(exitCode, messages);
   const failed = verdict !== 'ok';
   const error = failed ? errorText(run) : '';
   const report = failed ? traceTextOf(messages) : '';
@@ -55,6 +54,19 @@ export function outcomeOf(run: TlcRun): TlcResult {
     warnings: warningsOf(run),
   };
 }
+
+/** As the engine's result has it: an evaluation error is a finding, which `reported` calls an error. */
+function searchVerdict(exitCode: number, messages: readonly TlcMessage[]): CheckResult['verdict'] {
+  if (exitCode === exitCodes.ok && !has(messages, codes.success)) return 'unknown';
+  const verdict = verdictOf(exitCode);
+  if (verdict !== 'error') return verdict;
+  return exitCode < exitCodes.parse ? 'violation' : 'unknown';
+}
+
+/** TLC reports these as errors of the specification. */
+const exhaustion = /\b(StackOverflow|OutOfMemory)Error\b/;
+const isExhaustion = ({ severity, text }: TlcMessage): boolean =>
+  (severity === 'error' || severity === 'bug') && exhaustion.test(text);
 
 const parserWarning = /^!! WARNING: */;
 
@@ -81,6 +93,7 @@ function textOf(messages: readonly TlcMessage[], code: number): string {
 // "a") gives 75 or 76.
 function exitCodeOf({ exitCode, messages }: TlcRun): number {
   if (exitCode === null) return exitCodes.system;
+  if (exitCode !== exitCodes.ok && messages.some(isExhaustion)) return exitCodes.system;
   if (exitCode !== exitCodes.tlcError) return exitCode;
   if (messages.some(({ code }) => isConfigError(code))) return exitCodes.config;
   if (messages.some(({ code }) => isMemoryError(code))) return exitCodes.system;
@@ -183,6 +196,12 @@ const frames: readonly number[] = [codes.behaviorSoFar, codes.counterExample, co
 function errorText({ messages, lines, exitCode }: TlcRun): string {
   const errors = messages.filter(({ severity }) => severity === 'error' || severity === 'bug');
   if (has(messages, codes.parsingFailed)) return sanyText(lines);
+  const exhausted = errors.find(isExhaustion);
+  // The message has a stack trace of a thousand lines.
+  if (exhausted !== undefined) {
+    const [name] = exhaustion.exec(exhausted.text)!;
+    return `TLC failed with a ${name}: raise -Xss or -Xmx in JAVA_TOOL_OPTIONS, or look for endless recursion`;
+  }
   const inner = messages.filter(({ code }) => code >= 5001 && code <= 5006);
   const texts = [...inner, ...errors.filter(({ code }) => !frames.includes(code))];
   if (texts.length > 0) return texts.map(({ text }) => text.trim()).join('\n');

@@ -87,10 +87,11 @@ function seeThrough(expr: Expr, context: Context): readonly [Expr, Context] {
 
 /**
  * The name of a constant or bound identifier under UNCHANGED. TLC has already evaluated these and rejects them there,
- * although it compares other expressions. Inside ENABLED it compares these too.
+ * although it compares other expressions. Inside ENABLED it compares these too, and so it does with a
+ * constant that an INSTANCE substitutes for a variable.
  */
 function valueName(expr: Expr, context: Context): string | undefined {
-  if (context.enabledDepth !== undefined) return undefined;
+  if (context.enabledDepth !== undefined || expr.standsFor !== undefined) return undefined;
   switch (expr.kind) {
     case 'constant':
       return expr.args.length === 0 && expr.constant.definition === undefined

@@ -80,7 +80,7 @@ export function ownVariable(
   { owner }: Context,
   assembly: Assembly,
 ): number | undefined {
-  return standsFor !== undefined && owner?.replaced.includes(standsFor) === true
-    ? assembly.ownIndex(standsFor)
-    : undefined;
+  for (let variable = standsFor; variable !== undefined; variable = variable.outer)
+    if (owner?.replaced.includes(variable) === true) return assembly.ownIndex(variable);
+  return undefined;
 }

@@ -13,6 +13,8 @@ export interface Algorithm {
   /** The offset of its two dashes. */
   readonly start: number;
   readonly translation?: Translation;
+  /** Set if only one of the two markers of a translation is left. */
+  readonly hasLoneMarker?: true;
 }
 
 export interface Translation {
@@ -67,6 +69,7 @@ function algorithmFrom(text: string, from: number): Algorithm | undefined {
       start: index,
       line: text.slice(0, index).split(/\r\n|\r|\n/).length,
       ...(translation === undefined ? {} : { translation }),
+      ...(loneMarkerIn(lines) !== undefined && { hasLoneMarker: true }),
     };
   }
   return undefined;
@@ -84,6 +87,13 @@ export function markersIn(lines: readonly string[]): Record<'first' | 'last', nu
   const first = plain >= 0 ? plain : lines.findIndex((line) => begin.test(line));
   const last = lines.findIndex((line, i) => i > first && end.test(line));
   return { first, last };
+}
+
+/** The index of a line that starts with one marker, if the other is missing. */
+export function loneMarkerIn(lines: readonly string[]): number | undefined {
+  const { first, last } = markersIn(lines);
+  const index = first < 0 ? last : last < 0 ? first : -1;
+  return /^\W*(BEGIN|END)\s+TRANSLATION\b/.test(lines[index] ?? '') ? index : undefined;
 }
 
 /** Also returns `undefined` if there are only comments between the markers. */

@@ -39,8 +39,11 @@ export function parseWithPlusCal(text: string, file: string): ParsedFile {
 }
 
 /** An algorithm is only a comment if it has no translation, and is outside the module or beside a behaviour written in TLA+. */
-function isComment({ line, translation }: Algorithm, { span, units }: Module): boolean {
-  if (translation !== undefined) return false;
+function isComment(
+  { line, translation, hasLoneMarker }: Algorithm,
+  { span, units }: Module,
+): boolean {
+  if (translation !== undefined || hasLoneMarker) return false;
   if (line < span.line || line > span.endLine) return true;
   return units.some(
     (unit) =>

@@ -5,7 +5,7 @@
 import { DiagnosticError } from '../diagnostic.ts';
 import type { Span } from '../syntax/ast.ts';
 import { expandTabs } from '../syntax/mask.ts';
-import { findAlgorithm, flagsComment, markersIn } from './algorithm.ts';
+import { findAlgorithm, flagsComment, loneMarkerIn, markersIn } from './algorithm.ts';
 import { PlusCalError, type Statement, type Word } from './ast.ts';
 import { checksum } from './checksum.ts';
 import { Cursor } from './cursor.ts';
@@ -102,6 +102,8 @@ function placeOf(lines: readonly string[], end: Word): Pick<Translated, 'after' 
   const { first, last } = markersIn(lines);
   if (first >= 0 && last < 0)
     throw new PlusCalError('BEGIN TRANSLATION has no END TRANSLATION', lineStart(first + 1));
+  if (loneMarkerIn(lines) !== undefined)
+    throw new PlusCalError('END TRANSLATION has no BEGIN TRANSLATION', lineStart(last + 1));
   if (first >= 0) return { after: first, replaced: last - first + 1 };
   if (/^\*\)\s*($|\\\*)/.test(lines[end.line - 1]?.slice(end.column - 1) ?? ''))
     return { after: end.line, replaced: 0 };

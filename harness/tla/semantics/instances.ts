@@ -42,6 +42,7 @@ export function instantiate(
     prefix: name === undefined ? around.prefix : `${around.prefix}${name}!`,
     leading: [...around.leading, ...parameters],
     assumptions: false,
+    outerVariable: (variable) => (given.has(variable) ? undefined : outer.scope.replaced(variable)),
     substitute: (declaration) => {
       const explicit = given.get(declaration.name);
       if (explicit !== undefined) {

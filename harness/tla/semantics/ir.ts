@@ -127,6 +127,8 @@ export interface Replaced {
   readonly name: string;
   /** The substituted variable, if the substitution is just a variable. */
   readonly renamed: () => Variable | undefined;
+  /** The variable of the enclosing instance that has the same name, if WITH does not mention this one. */
+  readonly outer?: Replaced | undefined;
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Diagnostic } from '../diagnostic.ts';
 import type { NativeModule } from '../modules/native.ts';
 import type { Declaration, Expression, Module, Span } from '../syntax/ast.ts';
 import type { Resolver } from './context.ts';
-import type { Constant, Definition, Expr, Local, Variable } from './ir.ts';
+import type { Constant, Definition, Expr, Local, Replaced, Variable } from './ir.ts';
 import type { Substitution } from './level-check.ts';
 import type { ModuleSource } from './module-source.ts';
 import type { Arrival } from './name-clashes.ts';
@@ -47,6 +47,8 @@ export interface Unfolding {
   readonly leading: readonly Local[];
   /** The substitution for a declaration. Absent for the root, whose declarations are not substituted. */
   readonly substitute?: (declaration: Declaration) => Entity | undefined;
+  /** The enclosing instance's variable that stands in for a variable that WITH does not mention. */
+  readonly outerVariable?: (name: string) => Replaced | undefined;
   readonly assumptions: boolean;
 }
 

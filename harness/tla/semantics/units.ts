@@ -322,7 +322,8 @@ class UnitResolver implements Unfolder {
     const { name, span } = declaration;
     if (unfolding.substitute !== undefined) {
       this.substituted(declaration, scope, unfolding);
-      scope.variables.set(name, replacedBy(scope.own(name), name, this));
+      const outer = unfolding.outerVariable?.(name);
+      scope.variables.set(name, { ...replacedBy(scope.own(name), name, this), outer });
       return;
     }
     const variable: Variable = { kind: 'variable', name, index: this.variables.length, span };

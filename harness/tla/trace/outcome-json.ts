@@ -1,5 +1,7 @@
 /** A check as one plain JSON object: what `--json` prints. Values are written as TLC's module Json writes them. */
+
 import type { CheckOutcome, Counterexample } from '../check.ts';
+import { verdictOfExitCode } from '../exit-verdict.ts';
 import type { Coverage } from '../explore/coverage.ts';
 import type { Violation } from '../explore/violation.ts';
 import type { Span } from '../syntax/ast.ts';
@@ -66,13 +68,8 @@ export interface OutcomeJson {
 export function outcomeJson(variables: readonly string[], outcome: CheckOutcome): OutcomeJson {
   const { verdict, exitCode, distinct, generated, depth, seconds, violation, loop, limit } =
     outcome;
-  const isError =
-    violation?.error !== undefined ||
-    violation?.kind === 'evaluation' ||
-    violation?.kind === 'assert' ||
-    violation?.kind === 'config';
   return {
-    verdict: isError ? 'error' : verdict,
+    verdict: verdictOfExitCode(exitCode) === 'error' ? 'error' : verdict,
     exitCode,
     distinct,
     generated,

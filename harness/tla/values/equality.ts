@@ -121,6 +121,7 @@ function differItems(a: readonly Value[], b: readonly Value[]): false {
   return false;
 }
 
+// Functions with different domains differ whatever their images are.
 function differFunctions(a: FunctionValue, b: FunctionValue): false {
   const imagesA = imagesOf(a);
   const imagesB = imagesOf(b);
@@ -129,7 +130,6 @@ function differFunctions(a: FunctionValue, b: FunctionValue): false {
     const x = argumentAt(a, i);
     const y = argumentAt(b, i);
     if (x !== y) return differ(x, y);
-    if (imagesA[i] !== imagesB[i]) return differ(imagesA[i] as Value, imagesB[i] as Value);
   }
-  return false;
+  return differItems(imagesA, imagesB);
 }

@@ -8,12 +8,10 @@ test('every exit code means one thing', () => {
 });
 
 test("TLC's exit codes are verdicts", () => {
-  const verdicts = [0, 10, 11, 12, 13, 14, 75, 76, 77, 150, 151, 152, 153, 255].map(verdictOf);
-  expect(verdicts).toEqual([
-    'ok',
-    ...Array<string>(8).fill('violation'),
-    ...Array<string>(5).fill('unknown'),
-  ]);
+  expect(verdictOf(0)).toBe('ok');
+  expect([10, 11, 12, 13].map(verdictOf)).toEqual(Array(4).fill('violation'));
+  expect([14, 75, 76, 77, 150, 151, 255].map(verdictOf)).toEqual(Array(7).fill('error'));
+  expect([152, 153].map(verdictOf)).toEqual(['unknown', 'unknown']);
 });
 
 test('no verdict but ok leaves with 0', () => {

@@ -84,3 +84,11 @@ describe('what a run of TLC came to', () => {
     expect(queueIn(`${text}, 3,210 states left on queue.`)).toBe(3210);
   });
 });
+
+test('a stack overflow of TLC is no verdict on the specification', () => {
+  const text = 'The exception was a java.lang.StackOverflowError\n\tat tlc2.tool.impl.Tool.eval';
+  const read = readStream(`@!@!@STARTMSG 1000:1 @!@!@\n${text}\n@!@!@ENDMSG 1000 @!@!@\n`);
+  const found = outcomeOf({ ...read, module: 'M', config: 'M.cfg', exitCode: 75, seconds: 0 });
+  expect(found).toMatchObject({ verdict: 'unknown', exitCode: 153 });
+  expect(found.error).toMatch(/^[^\n]*StackOverflowError[^\n]*$/);
+});

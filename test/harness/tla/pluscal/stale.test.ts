@@ -103,3 +103,8 @@ test('a mutant of a translation is checked as it is', async ({ onTestFinished })
   const texts = new Map([[`${own.path}/Ferry.tla`, edited('IF seats > 0', 'IF TRUE')]]);
   expect((await checkConfig({ specs: own.path, texts }, 'Ferry.cfg')).violated).toBe('Fits');
 });
+
+test.each(['BEGIN', 'END'])('a translation that has lost its %s line is an error', (marker) => {
+  const text = edited(new RegExp(`.*${marker} TRANSLATION.*\\n`), '');
+  expect(() => load(text)).toThrow(`has no ${marker} TRANSLATION`);
+});

@@ -5,8 +5,11 @@ import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts'
 import { bracket, command, plain, print, printJson } from './command/output.ts';
 import { violationPage } from './command/output-kinds.ts';
 import { refuseForeign } from './command/owned-path.ts';
+import { writePage } from './command/page-file.ts';
+import { accountLines } from './judge/accounts.ts';
 import { checkHistory, type JudgeOptions } from './judge/check-history.ts';
 import { convertHistory } from './judge/convert-history.ts';
+import { historyPage } from './judge/history-page.ts';
 import { flagsOf, withGaps } from './judge/history-report.ts';
 import { estimatedBytes, gapsIn, historyPaths, openHistory } from './judge/history-source.ts';
 
@@ -27,13 +30,16 @@ export async function judge(words: readonly string[], options: JudgeOptions): Pr
   const report = withGaps(await checkHistory(source, options), gaps);
   const { verdict } = report;
   const exitCode = exitCodeOf(verdict);
+  const { html, format } = options;
+  if (html !== undefined) writePage(html, historyPage(report, source, format));
   if (options.json === true) {
     printJson({ verdict, exitCode, ...report.data() });
     return exitCode;
   }
+  for (const line of accountLines(report)) print(line);
   for (const line of report.explanation()) print(plain(line));
   print(`${bracket(verdict)} ${report.summary}`);
-  if (report.page !== undefined) print(report.page);
+  if (html !== undefined) print(html);
   if (verdict !== 'ok') print(command('npx', 'lockstep', 'judge', ...words, ...report.flags));
   return exitCode;
 }

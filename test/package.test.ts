@@ -66,7 +66,9 @@ describe.runIf(isWhole)('installed from a tarball', () => {
       const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
       expect(lockstep('--version').stdout).toBe(`${version}\n`);
       const put = { process: 'a', input: { type: 'write', value: 1 }, invoke: 1, return: 2 };
-      write(folder(), { 'h.ndjson': JSON.stringify({ ...put, outcome: 'ok', output: null }) });
+      const get = { process: 'a', input: { type: 'read' }, invoke: 3, return: 4, output: 1 };
+      const lines = [put, get].map((one) => JSON.stringify({ ...one, outcome: 'ok' }));
+      write(folder(), { 'h.ndjson': lines.join('\n') });
       expect(lockstep('judge', 'h.ndjson', '--object', 'register')).toMatchObject({
         status: 0,
         stdout: expect.stringContaining('[ok]'),

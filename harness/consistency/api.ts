@@ -2,6 +2,8 @@
 
 export { countdown } from './budget.ts';
 export { checkEchoes } from './collections/echoes.ts';
+export { checkQueueLosses } from './collections/queue-losses.ts';
+export { checkSetLosses } from './collections/set-losses.ts';
 export { checkUniqueIds } from './collections/unique-ids.ts';
 export type { Fault } from './faults.ts';
 export { parseExactJson } from './formats/exact-json.ts';
@@ -12,6 +14,7 @@ export {
   readTransactionRecording,
   type TransactionRecording,
 } from './formats/jepsen-transactions.ts';
+export { Keys } from './formats/keys.ts';
 export { mentionsRecord, withoutPrefixes } from './formats/log-prefix.ts';
 export {
   type Recording,
@@ -28,6 +31,7 @@ export {
 } from './formats/read-history.ts';
 export { withPlainReplies } from './formats/replies.ts';
 export { startOf, type TextFile, textFile } from './formats/source.ts';
+export { readTimeline } from './formats/timeline.ts';
 export { unreadIn, Unread } from './formats/unread.ts';
 export { vocabularies, type Vocabulary } from './formats/vocabulary.ts';
 export type { History, Operation, OutcomeType } from './history.ts';
@@ -62,6 +66,8 @@ export { stack } from './objects/stack.ts';
 export { unopenedBank } from './objects/unopened-bank.ts';
 export type { Value } from './objects/value.ts';
 export { drawViolation } from './pictures/linearizability-page.ts';
+export { withSection, wordsPage } from './pictures/picture.ts';
+export { plotsOf } from './pictures/plots.ts';
 export { drawShown, drawTransactions } from './pictures/transactions-page.ts';
 export { contentKey, sameContent } from './plain.ts';
 export {
@@ -93,4 +99,6 @@ export { type Judgement, judgeTransactions, type LevelVerdict } from './transact
 export { lostWrites } from './transactions/lost-writes.ts';
 export { lostWritesText, anomalyText, countAnomalies } from './transactions/summary.ts';
 export type { TransactionalHistory } from './transactions/transactions.ts';
+export { vacuous, VacuityCheck } from './vacuity/vacuity.ts';
 export { problemText, validateHistory } from './validate.ts';
+export { lineText } from './whereabouts.ts';

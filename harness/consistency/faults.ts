@@ -16,6 +16,7 @@ export interface NemesisEvent {
   readonly after: number;
   readonly f: string;
   readonly value: unknown;
+  readonly time?: number | string | undefined;
 }
 
 /** Names that end a fault, each with a pattern for the names of the faults that it ends. */

@@ -23,7 +23,7 @@ export function addJudge(program: Command): void {
     )
     .option('--initial <json>', 'the initial state of the object, such as 0 or [1,2]')
     .option('--negative-balances', 'with --object bank --level jepsen: allow overdrafts')
-    .option('--html <file>', 'write a visualization of the violation')
+    .option('--html <file>', 'write a page with plots of latency and rate, and any violation')
     .option('--convert <format>', 'print the history in this format instead of checking it')
     .option('--seconds <n>', 'time limit; after it the verdict is unknown', natural)
     .option('--level <name>', 'the isolation or consistency level to check')

@@ -10,7 +10,8 @@ import {
   totalOf,
   wrongRead,
 } from '../../harness/consistency/api.ts';
-import { type HistoryReport, undecided, withRemarks } from './history-report.ts';
+import type { AccountedReport } from './accounts.ts';
+import { undecided, withRemarks } from './history-report.ts';
 import { parsedInitial } from './initial-objects.ts';
 import type { LevelOptions } from './judge-transactions.ts';
 
@@ -29,10 +30,10 @@ export function withNegativeBalances(bank: AnyObject, { initial }: LevelOptions)
 
 /** States the parameter that the verdict rests on, if the user did not give it. */
 export function withParameters(
-  report: HistoryReport,
+  report: AccountedReport,
   { history, object }: { readonly history: History; readonly object: AnyObject },
   options: LevelOptions,
-): HistoryReport {
+): AccountedReport {
   if (report.verdict === 'violation' && options.negativeBalances !== true) {
     const isOnlyNegative =
       checkQuickly(history, object) &&

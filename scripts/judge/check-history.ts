@@ -5,7 +5,7 @@
 import { isTransactional, startOf, vocabularies } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import type { HistoryReport } from './history-report.ts';
+import type { AccountedReport } from './accounts.ts';
 import type { HistorySource } from './history-source.ts';
 import { judgeStateless, statelessChecks } from './judge-findings.ts';
 import { judgeObjectFile } from './judge-object.ts';
@@ -22,7 +22,7 @@ export interface JudgeOptions extends LevelOptions {
 export async function checkHistory(
   source: HistorySource,
   options: JudgeOptions,
-): Promise<HistoryReport> {
+): Promise<AccountedReport> {
   const { object, level, negativeBalances } = options;
   if (negativeBalances === true && (object !== 'bank' || level !== 'jepsen'))
     throw new CommandError(

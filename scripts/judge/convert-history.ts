@@ -6,7 +6,7 @@ import { formatHistory, formatTransactions, vocabularies } from '../../harness/c
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { type JudgeOptions, ofTransactions } from './check-history.ts';
-import { formatNamed, readHistoryFile } from './history-file.ts';
+import { formatNamed, printNotes, readHistoryFile } from './history-file.ts';
 import type { HistorySource } from './history-source.ts';
 import { statelessChecks } from './judge-findings.ts';
 import { isReplicated } from './judge-replicated.ts';
@@ -29,7 +29,8 @@ export async function convertHistory(
     statelessChecks.has(object) || isReplicated(object)
       ? { vocabulary: vocabularies[object] }
       : await objectNamed(object, options.initial);
-  const { history, faults } = readHistoryFile(source, vocabulary, options.format);
+  const { history, faults, notes } = readHistoryFile(source, vocabulary, options.format);
+  printNotes(notes);
   const named = vocabulary === undefined ? {} : { object };
   return written(format, () => formatHistory(history, { format, faults, ...named }));
 }

@@ -16,6 +16,7 @@ import {
 } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { plain } from '../command/output.ts';
 import type { HistorySource } from './history-source.ts';
 
 export interface HistoryFile {
@@ -53,7 +54,10 @@ export function withRepliesOf(
 }
 
 /** With several files, a note names its file itself. */
-function notesOf({ name, files }: HistorySource, notes: readonly string[] = []): readonly string[] {
+export function notesOf(
+  { name, files }: HistorySource,
+  notes: readonly string[] = [],
+): readonly string[] {
   return files.length > 1 ? notes : notes.map((note) => `${name}: ${note}`);
 }
 
@@ -72,6 +76,10 @@ export function formatOf({ files }: HistorySource, asked: string | undefined): F
   if (other < 0) return formats[0]!;
   const message = `${filled[0]!.name} is ${formats[0]}, but ${filled[other]!.name} is ${formats[other]}: the files of one history must have one format`;
   throw new CommandError(exitCodes.usage, message);
+}
+
+export function printNotes(notes: readonly string[]): void {
+  for (const note of notes) process.stderr.write(`${plain(note)}\n`);
 }
 
 export function refusal(

@@ -10,14 +10,17 @@ export interface HistoryReport {
   explanation(): readonly string[];
   /** The text after the verdict, on its line. */
   readonly summary: string;
-  /** The picture that was written. */
-  readonly page?: string | undefined;
+  /** The page that shows the violation, if it can be drawn. */
+  page?(): string | undefined;
   /** The options of `judge` that repeat the check. */
   readonly flags: readonly string[];
 }
 
 /** Missing operations can hide a violation, and a missing write can cause one, so either verdict becomes `unknown`. */
-export function withGaps(report: HistoryReport, gaps: readonly string[]): HistoryReport {
+export function withGaps<Report extends HistoryReport>(
+  report: Report,
+  gaps: readonly string[],
+): Report {
   if (gaps.length === 0) return report;
   const reason = [...gaps, `The rest of the history gives the verdict ${report.verdict}.`].join(
     '\n',
@@ -26,7 +29,10 @@ export function withGaps(report: HistoryReport, gaps: readonly string[]): Histor
 }
 
 /** Adds what the verdict assumes. */
-export function withRemarks(report: HistoryReport, remarks: readonly string[]): HistoryReport {
+export function withRemarks<Report extends HistoryReport>(
+  report: Report,
+  remarks: readonly string[],
+): Report {
   if (remarks.length === 0) return report;
   return {
     ...report,
@@ -35,7 +41,7 @@ export function withRemarks(report: HistoryReport, remarks: readonly string[]): 
   };
 }
 
-export function undecided(report: HistoryReport, reason: string): HistoryReport {
+export function undecided<Report extends HistoryReport>(report: Report, reason: string): Report {
   return {
     ...report,
     verdict: 'unknown',

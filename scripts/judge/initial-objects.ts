@@ -42,10 +42,10 @@ const isRecordOf = <T>(value: unknown, is: (part: unknown) => part is T) =>
   isRecord(value) && Object.values(value).every(is);
 const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
 
-/** An object that holds one scalar value. */
+/** An object that holds one value, which may be a list or a map. */
 const cell = (make: (initial: Value) => AnyObject): ObjectFactory => ({
-  takes: 'one scalar value, such as 0',
-  from: (given = null) => (isScalar(given) ? make(given) : undefined),
+  takes: 'any value',
+  from: (given = null) => make(given as Value),
 });
 
 /** An object that holds elements. */

@@ -13,9 +13,11 @@ import {
   type Operation,
   problemText,
   type Recording,
+  VacuityCheck,
+  vacuous,
   validateHistory,
 } from '../../harness/consistency/api.ts';
-import type { HistoryReport } from './history-report.ts';
+import { type AccountedReport, withAccounts } from './accounts.ts';
 import { reportOf } from './judge-findings.ts';
 import { type LevelOptions, limitsOf } from './judge-transactions.ts';
 
@@ -34,20 +36,22 @@ interface Subject extends Recording {
   readonly object: AnyObject;
 }
 
-export function judgeAmounts(name: string, subject: Subject, options: LevelOptions): HistoryReport {
+export function judgeAmounts(
+  name: string,
+  subject: Subject,
+  options: LevelOptions,
+): AccountedReport {
   const { level = 'jepsen' } = options;
   const begin = performance.now();
   const quick = jepsenFinding(subject);
   const found =
     level === 'jepsen' || quick.verdict !== 'ok' ? quick : serialFinding(subject, options);
   const report = reportOf(found, { name, level, history: subject.history, begin }, options);
-  if (found.verdict !== 'ok' || hasRead(subject)) return report;
-  return {
-    ...report,
-    verdict: 'vacuous',
-    data: () => ({ ...report.data(), strongest: null }),
-    explanation: () => ['No read completed successfully.'],
-  };
+  return withAccounts(report, subject.history, () => {
+    // The total of a bank and the count of a counter show in every read.
+    if (!hasRead(subject)) return { result: vacuous('observation') };
+    return new VacuityCheck().add(subject.history, { object: subject.object });
+  });
 }
 
 /** For a history that was not found to be linearizable: says so if Jepsen would accept it. */

@@ -1,19 +1,22 @@
 /** The checks of `lockstep judge` that need no search: eventual consistency of sets and counters, unique identifiers and echoes. */
 import {
+  type AnyObject,
   checkConvergence,
   checkEchoes,
   checkUniqueIds,
   type Finding,
   type History,
   type Recording,
+  VacuityCheck,
+  vacuous,
   vocabularies,
 } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { count, duration, plural } from '../command/output.ts';
-import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
-import { readHistoryFile } from './history-file.ts';
-import { flagsOf, type HistoryReport, withRemarks } from './history-report.ts';
+import { type AccountedReport, withAccounts } from './accounts.ts';
+import { printNotes, readHistoryFile } from './history-file.ts';
+import { flagsOf, type HistoryReport, undecided, withRemarks } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
 import { parsedInitial } from './initial-objects.ts';
 import type { LevelOptions } from './judge-transactions.ts';
@@ -27,12 +30,14 @@ export const convergentTypes: ReadonlyMap<string, 'set' | 'counter'> = new Map([
 
 export function judgeConvergence(
   name: string,
-  { history, faults }: Recording,
+  { history, object, faults }: Recording & { readonly object: AnyObject },
   options: LevelOptions,
-): HistoryReport {
+): AccountedReport {
   const begin = performance.now();
   const initial = parsedInitial(options.initial);
-  const found = checkConvergence(history, convergentTypes.get(name)!, { initial, faults });
+  const check = (checked: History) =>
+    checkConvergence(checked, convergentTypes.get(name)!, { initial, faults });
+  const found = check(history);
   const { acknowledged, lost, late } = found;
   const isGuessed = found.verdict !== 'unknown' && !history.some(({ isFinal }) => isFinal);
   const report = withRemarks(
@@ -43,26 +48,43 @@ export function judgeConvergence(
         ]
       : [],
   );
-  const isVacuous = found.verdict === 'ok' && acknowledged === 0;
   const counts =
     lost === undefined || late === undefined || found.verdict === 'unknown'
       ? []
       : [
           `${plural(acknowledged, 'acknowledged element')}: ${count(lost)} lost, ${count(late)} visible only after a delay.`,
         ];
-  return {
+  const counted: HistoryReport = {
     ...report,
-    verdict: isVacuous ? 'vacuous' : report.verdict,
-    data: () => ({
-      ...report.data(),
-      ...(isVacuous && { strongest: null }),
-      acknowledged,
-      lost,
-      late,
-    }),
-    explanation: () =>
-      isVacuous ? ['No update was acknowledged.'] : [...report.explanation(), ...counts],
+    data: () => ({ ...report.data(), acknowledged, lost, late }),
+    explanation: () => [...report.explanation(), ...counts],
   };
+  const mayBeStale =
+    isGuessed &&
+    found.verdict === 'violation' &&
+    check(withLastReadsFinal(history)).verdict === 'ok';
+  const reason =
+    'A later read has every update, so that read may only be stale. Mark the final reads, or check --level jepsen.';
+  return withAccounts(mayBeStale ? undecided(counted, reason) : counted, history, () =>
+    acknowledged === 0
+      ? { result: vacuous('acknowledgement') }
+      : new VacuityCheck().add(history, { object, check }),
+  );
+}
+
+/** Marks as final the reads of each key after which no successful one began. */
+function withLastReadsFinal(history: History): History {
+  const keyOf = (input: unknown): unknown => (input as { readonly key?: unknown }).key;
+  const isRead = ({ input, outcome }: History[number]): boolean =>
+    outcome === 'ok' && (input as { readonly type: string }).type !== 'add';
+  const lastStarts = new Map<unknown, number>();
+  for (const { input, invoke } of history.filter(isRead))
+    lastStarts.set(keyOf(input), Math.max(invoke, lastStarts.get(keyOf(input)) ?? invoke));
+  return history.map((one) =>
+    isRead(one) && one.return >= lastStarts.get(keyOf(one.input))!
+      ? { ...one, isFinal: true }
+      : one,
+  );
 }
 
 /** For a history that is not linearizable: says so if nothing was lost. */
@@ -82,13 +104,16 @@ export function judgeStateless(
   source: HistorySource,
   name: string,
   options: LevelOptions,
-): HistoryReport {
+): AccountedReport {
   const { level, check } = statelessChecks.get(name)!;
   const [extra] = flagsOf(options, ['level', 'all', 'initial']);
   if (extra !== undefined) throw new CommandError(exitCodes.usage, `${name} takes no ${extra}`);
-  const { history, faults } = readHistoryFile(source, vocabularies[name], options.format);
+  const { history, faults, notes } = readHistoryFile(source, vocabularies[name], options.format);
+  printNotes(notes);
   const subject = { name, level, history, begin: performance.now() };
-  return reportOf(check(history, faults), subject, options);
+  return withAccounts(reportOf(check(history, faults), subject, options), history, () =>
+    new VacuityCheck().add(history, { check: (spoiled) => check(spoiled, []) }),
+  );
 }
 
 interface Subject {
@@ -105,7 +130,7 @@ export function reportOf(
   options: LevelOptions,
 ): HistoryReport {
   const seconds = (performance.now() - begin) / 1000;
-  const verdict = verdictWithEvidence(found.verdict, history);
+  const { verdict } = found;
   const isViolated = found.verdict === 'violation';
   return {
     verdict,
@@ -121,8 +146,7 @@ export function reportOf(
     }),
     explanation() {
       if (found.verdict === 'violation') return [`${found.words}\n`];
-      if (found.verdict === 'unknown') return [found.reason];
-      return verdict === 'vacuous' ? [lackOfEvidence(history)] : [];
+      return found.verdict === 'unknown' ? [found.reason] : [];
     },
     summary: `${level}: ${plural(history.length, 'operation')} on a ${statelessChecks.get(name)?.noun ?? name} in ${duration(seconds)}`,
     flags: [

@@ -16,20 +16,21 @@ import {
   type Unknown,
   type Untied,
   untied,
+  VacuityCheck,
   type Verdict,
 } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import { duration, plain, plural } from '../command/output.ts';
-import { writePage } from '../command/page-file.ts';
+import { duration, plural } from '../command/output.ts';
 import { progressLine } from '../command/progress.ts';
+import { type AccountedReport, withAccounts } from './accounts.ts';
 import { withNegativeBalances, withParameters } from './bank-parameters.ts';
-import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
 import { fittedTo } from './fitted-object.ts';
-import { readHistoryFile, withRepliesOf } from './history-file.ts';
+import { printNotes, readHistoryFile, withRepliesOf } from './history-file.ts';
 import { flagsOf, type HistoryReport } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
 import { jepsenAdvice, judgeAmounts, levelsOfAmounts } from './judge-amounts.ts';
+import { judgeLosses, lossChecks } from './judge-collections.ts';
 import { convergenceAdvice, convergentTypes, judgeConvergence } from './judge-findings.ts';
 import { adviceFor, type Limits } from './judge-hints.ts';
 import { judgeRegisterLevels } from './judge-registers.ts';
@@ -40,7 +41,7 @@ export async function judgeObjectFile(
   source: HistorySource,
   name: string,
   options: LevelOptions,
-): Promise<HistoryReport> {
+): Promise<AccountedReport> {
   const named = await objectNamed(name, options.initial);
   const read = readHistoryFile(source, named.vocabulary, options.format);
   const { history: asWritten, notes, faults } = withRepliesOf(named.vocabulary, source, read);
@@ -48,7 +49,7 @@ export async function judgeObjectFile(
   const object = options.negativeBalances
     ? withNegativeBalances(judged.object, options)
     : judged.object;
-  for (const note of notes) process.stderr.write(`${plain(note)}\n`);
+  printNotes(notes);
   const subject = { ...judged, object, history: asWritten, faults };
   const report = judgeAtLevel(name, subject, options);
   return name === 'bank' ? withParameters(report, subject, options) : report;
@@ -58,19 +59,21 @@ function judgeAtLevel(
   name: string,
   { history: asWritten, faults, ...judged }: Judged & Recording,
   options: LevelOptions,
-): HistoryReport {
+): AccountedReport {
   const { object } = judged;
   const ordered = untied(asWritten);
   if (options.level === 'eventual' && convergentTypes.has(name))
-    return judgeConvergence(name, { history: ordered.history, faults }, options);
+    return judgeConvergence(name, { history: ordered.history, object, faults }, options);
+  // Ties count as overlaps, which is all that the levels without a search need.
+  const overlapping = (): History =>
+    ordered.loose?.map((one, index) => ({ ...one, process: `${one.process} (${index + 1})` })) ??
+    ordered.history;
+  if (options.level === 'jepsen' && lossChecks.has(name))
+    return judgeLosses(name, { history: overlapping(), object, faults }, options);
   const levels = levelsOfAmounts.get(name);
   if (levels !== undefined && options.level !== undefined) {
-    // Ties count as overlaps, which is all that these levels need.
-    const history =
-      ordered.loose?.map((one, index) => ({ ...one, process: `${one.process} (${index + 1})` })) ??
-      ordered.history;
     if (levels.includes(options.level))
-      return judgeAmounts(name, { history, object, faults }, options);
+      return judgeAmounts(name, { history: overlapping(), object, faults }, options);
     if (!Object.hasOwn(registerLevels, options.level)) {
       const names = ['linearizable', ...levels, ...(convergentTypes.has(name) ? ['eventual'] : [])];
       const message = `a ${name} has no level ${JSON.stringify(options.level)}`;
@@ -97,15 +100,15 @@ function judgeAtLevel(
       : undefined;
   const known = { history, faults, judged, limits, verdict, contradiction };
   const report = { name, options, seconds, ...known };
-  if (options.html !== undefined) writePicture(report, options.html);
-  return {
-    verdict: verdictOf(report),
+  const found: HistoryReport = {
+    verdict: verdict.verdict,
     data: () => dataOf(report),
     explanation: () => linesOf(report),
     summary: `${plural(history.length, 'operation')} on a ${object.name} in ${duration(seconds)}`,
-    page: verdict.verdict === 'violation' ? options.html : undefined,
+    page: () => pageOf(report),
     flags: ['--object', name, ...flagsOf(options, ['format', 'initial', 'budget', 'seconds'])],
   };
+  return withAccounts(found, history, () => new VacuityCheck().add(history, { object }));
 }
 
 interface Report {
@@ -169,10 +172,6 @@ function check(history: History, { object }: Judged, limits: Limits): Verdict {
   return verdict;
 }
 
-function verdictOf({ history, verdict }: Report) {
-  return verdictWithEvidence(verdict.verdict, history);
-}
-
 function explanationOf(report: Report): string {
   const { history, faults, judged, verdict, contradiction } = report;
   if (verdict.verdict !== 'violation' || contradiction === undefined) return '';
@@ -199,7 +198,6 @@ const level = 'linearizable';
 
 function dataOf(report: Report): object {
   const { history, judged, verdict, contradiction, seconds } = report;
-  const finalVerdict = verdictOf(report);
   const witness =
     verdict.verdict === 'violation' && contradiction !== undefined
       ? {
@@ -219,8 +217,8 @@ function dataOf(report: Report): object {
     operations: history.length,
     seconds,
     steps: verdict.steps,
-    strongest: finalVerdict === 'ok' ? level : null,
-    weakestViolated: finalVerdict === 'violation' ? level : null,
+    strongest: verdict.verdict === 'ok' ? level : null,
+    weakestViolated: verdict.verdict === 'violation' ? level : null,
     witness,
     ...(verdict.verdict === 'unknown' && {
       reason: reasonOf(report, verdict),
@@ -230,22 +228,18 @@ function dataOf(report: Report): object {
 }
 
 function linesOf(report: Report): readonly string[] {
-  const { history, verdict } = report;
+  const { verdict } = report;
   if (verdict.verdict === 'violation') return [`${explanationOf(report)}\n`];
-  if (verdict.verdict === 'unknown') return [reasonOf(report, verdict)];
-  return verdictOf(report) === 'vacuous' ? [lackOfEvidence(history)] : [];
+  return verdict.verdict === 'unknown' ? [reasonOf(report, verdict)] : [];
 }
 
-function writePicture(report: Report, path: string): void {
+function pageOf(report: Report): string | undefined {
   const { faults, history, judged, limits, verdict, contradiction } = report;
-  if (verdict.verdict !== 'violation') return;
+  if (verdict.verdict !== 'violation') return undefined;
   const known = contradiction === undefined ? {} : { contradiction };
-  writePage(
-    path,
-    drawViolation(history, judged.object, verdict, {
-      ...known,
-      faults,
-      millisMax: limits.millisLeft(),
-    }),
-  );
+  return drawViolation(history, judged.object, verdict, {
+    ...known,
+    faults,
+    millisMax: limits.millisLeft(),
+  });
 }

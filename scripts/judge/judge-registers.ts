@@ -23,12 +23,12 @@ import {
   registerLevels,
   type StalenessBound,
   shrinkViolation,
+  VacuityCheck,
 } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, duration, plural, table } from '../command/output.ts';
-import { writePage } from '../command/page-file.ts';
-import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
+import { type AccountedReport, withAccounts } from './accounts.ts';
 import { flagsOf, type HistoryReport } from './history-report.ts';
 import { type LevelOptions, limitsOf } from './judge-transactions.ts';
 
@@ -46,7 +46,7 @@ export function judgeRegisterLevels(
   name: string,
   subject: Subject,
   options: LevelOptions,
-): HistoryReport {
+): AccountedReport {
   const { history, object } = subject;
   const level = options.level ?? 'linearizable';
   const asked = askedFor(level);
@@ -57,14 +57,11 @@ export function judgeRegisterLevels(
   const answer = explained(found, subject, millisLeft());
   const { compiled, levels } = judgement;
   const lost = compiled && levels.linearizable.verdict !== 'ok' ? lostWrites(compiled) : undefined;
-  const page =
-    options.html === undefined ? undefined : pageOf(answer, judgement, { ...subject, level });
-  if (options.html !== undefined && page !== undefined) writePage(options.html, page);
-  const verdict = verdictWithEvidence(answer.verdict, history);
+  const { verdict } = answer;
   // Where a weaker level holds, a stale final read is expected. `eventual` is the exception: it
   // lets any write win.
   const showsLost = verdict === 'violation' || level === 'eventual' || options.all === true;
-  return {
+  const report: HistoryReport = {
     verdict,
     data: () => ({
       operations: history.length,
@@ -80,12 +77,14 @@ export function judgeRegisterLevels(
       ...(showsLost && lost && compiled
         ? [lostWritesText(lost, compiled.transactions, subject.faults)]
         : []),
-      ...(verdict === 'vacuous' ? [lackOfEvidence(history)] : []),
     ],
     summary: `${level}: ${plural(history.length, 'operation')} on a ${object.name} in ${duration(seconds)}`,
-    page: page === undefined ? undefined : options.html,
+    page: () => pageOf(answer, judgement, { ...subject, level }),
     flags: ['--object', name, ...flagsOf(options, ['format', 'initial']), '--level', level],
   };
+  const check = (spoiled: History): RegisterVerdict =>
+    judged(asked, { ...subject, history: spoiled }, options, () => Infinity).found;
+  return withAccounts(report, history, () => new VacuityCheck().add(history, { object, check }));
 }
 
 function judged(asked: Asked, subject: Subject, options: LevelOptions, millisLeft: () => number) {

@@ -7,17 +7,20 @@ import {
   describeReplicated,
   detectFormat,
   explainVisibility,
+  type History,
   judgeReplicated,
   type Recording,
   type ReplicatedName,
   readNdjson,
   replicatedTypes,
   startOf,
+  VacuityCheck,
+  vacuous,
 } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { duration, plural } from '../command/output.ts';
-import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
+import { type AccountedReport, withAccounts } from './accounts.ts';
 import { refusal } from './history-file.ts';
 import { flagsOf, type HistoryReport } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
@@ -36,7 +39,7 @@ export function judgeReplicatedFile(
   source: HistorySource,
   name: ReplicatedName,
   options: ReplicatedFileOptions,
-): HistoryReport {
+): AccountedReport {
   const { level = 'strong-eventual' } = options;
   if (!levels.includes(level))
     throw new CommandError(
@@ -50,12 +53,12 @@ export function judgeReplicatedFile(
   const seconds = (performance.now() - begin) / 1000;
   if (typeof found === 'string')
     throw new CommandError(exitCodes.usage, `${source.name}: ${found}`);
-  const verdict = verdictWithEvidence(found.verdict, history);
+  const { verdict } = found;
   const isBroken = found.verdict === 'violation';
   const words = isBroken
     ? explainVisibility(history, found, describeReplicated, faults)
     : undefined;
-  return {
+  const report: HistoryReport = {
     verdict,
     data: () => ({
       object: name,
@@ -68,12 +71,22 @@ export function judgeReplicatedFile(
     }),
     explanation() {
       if (words !== undefined) return [`${words}\n`];
-      if (found.verdict === 'unknown') return [found.reason];
-      return verdict === 'vacuous' ? [lackOfEvidence(history)] : [];
+      return found.verdict === 'unknown' ? [found.reason] : [];
     },
     summary: `${level}: ${plural(history.length, 'operation')} on a ${name} in ${duration(seconds)}`,
     flags: ['--object', name, ...flagsOf(options, ['level'])],
   };
+  const check = (spoiled: History): { readonly verdict: string } => {
+    const answer = judgeReplicated(spoiled, name, { isCausal: level === 'causal' });
+    return typeof answer === 'string' ? { verdict: 'unknown' } : answer;
+  };
+  const isRead = ({ input, outcome }: History[number]): boolean =>
+    outcome === 'ok' && (input as { readonly type: string }).type === 'read';
+  return withAccounts(report, history, () =>
+    history.some(isRead) || !history.some(({ outcome }) => outcome === 'ok')
+      ? new VacuityCheck().add(history, { check })
+      : { result: vacuous('observation') },
+  );
 }
 
 function readReplicated(source: HistorySource, name: ReplicatedName): Recording {

@@ -15,8 +15,10 @@ import {
   frontierOf,
   type Judgement,
   judgeTransactions,
+  Keys,
   type LevelName,
   type LevelVerdict,
+  lineText,
   lostWrites,
   lostWritesText,
   readTransactionRecording,
@@ -24,18 +26,18 @@ import {
   type TransactionRecording,
   transactionalLevels,
   unwrittenValue,
+  VacuityCheck,
   verdictOn,
   withFirstValue,
 } from '../../harness/consistency/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, command, duration, plural, table } from '../command/output.ts';
-import { writePage } from '../command/page-file.ts';
 import { progressLine } from '../command/progress.ts';
+import { type AccountedReport, withAccounts } from './accounts.ts';
 import { levelNameHint } from './database-levels.ts';
-import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
-import { formatOf, refusal } from './history-file.ts';
-import { flagsOf, type HistoryReport } from './history-report.ts';
+import { formatOf, notesOf, printNotes, refusal } from './history-file.ts';
+import { flagsOf, type HistoryReport, undecided } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
 import { parsedInitial } from './initial-objects.ts';
 
@@ -48,7 +50,7 @@ export interface LevelOptions {
   /** The initial value of every register, as JSON. */
   readonly initial?: string;
   readonly negativeBalances?: boolean;
-  /** Where to write the picture of a violation. */
+  /** Where to write the page with the plots and the picture of a violation. */
   readonly html?: string;
   readonly json?: boolean;
 }
@@ -57,7 +59,10 @@ export interface LevelOptions {
 const strongestOfAll = 'strict-serializable';
 const strongestUntimed = 'strong-session-serializable';
 
-export function judgeTransactionFile(source: HistorySource, options: LevelOptions): HistoryReport {
+export function judgeTransactionFile(
+  source: HistorySource,
+  options: LevelOptions,
+): AccountedReport {
   const named = options.level === undefined ? undefined : levelNamed(options.level);
   const { history, faults } = readTransactionFile(source, options);
   const wanted = named ?? levelNamed(history.isUntimed ? strongestUntimed : strongestOfAll);
@@ -75,21 +80,16 @@ export function judgeTransactionFile(source: HistorySource, options: LevelOption
   line.clear();
   const seconds = (performance.now() - begin) / 1000;
   const found = verdictOn(wanted, judgement, history.isUntimed);
-  const effective = history.transactions.filter(({ accesses }) => accesses.length > 0);
-  const verdict = verdictWithEvidence(found.verdict, effective);
   const report = new Report(history, judgement, faults);
   const own = report.beyond(wanted, found);
-  const page = options.html === undefined ? undefined : report.page(asked);
-  if (options.html !== undefined && page !== undefined) writePage(options.html, page);
   const operations = history.transactions.length;
-  return {
-    verdict,
+  const judged: HistoryReport = {
+    verdict: found.verdict,
     data: () => ({
       operations,
       seconds,
       ...report.json(asked, level),
       ...own?.data,
-      ...(verdict === 'vacuous' && { strongest: null }),
     }),
     explanation() {
       const lines = [report.text(asked, level, options.all === true)];
@@ -105,12 +105,34 @@ export function judgeTransactionFile(source: HistorySource, options: LevelOption
           'If the aborted transaction only timed out, record it as :info, not :fail.',
       ];
       for (const hint of hints) if (hint) lines.push(`\n${hint}\n`);
-      return verdict === 'vacuous' ? [...lines, lackOfEvidence(effective)] : lines;
+      return lines;
     },
     summary: `${wanted.name}: ${plural(operations, 'transaction')} (${history.model}) in ${duration(seconds)}`,
-    page: page === undefined ? undefined : options.html,
+    page: () => report.page(asked),
     flags: flagsOf(options, ['format', 'initial', 'level']),
   };
+  const check = (spoiled: TransactionalHistory): LevelVerdict =>
+    verdictOn(wanted, judgeTransactions(spoiled), spoiled.isUntimed);
+  const doubt = keyProblem(history);
+  return withAccounts(
+    doubt === undefined ? judged : undecided(judged, doubt),
+    history.transactions,
+    () => new VacuityCheck().addTransactions(history, check),
+  );
+}
+
+/** The checker takes 1 and "1" for two keys, which the client may not have meant. */
+function keyProblem({ transactions }: TransactionalHistory): string | undefined {
+  const hasKeysOf = (type: string): boolean =>
+    transactions.some(({ accesses }) => accesses.some(({ key }) => typeof key === type));
+  if (!hasKeysOf('string') || !hasKeysOf('number')) return undefined;
+  const keys = new Keys();
+  for (const transaction of transactions)
+    for (const { key } of transaction.accesses) {
+      const problem = keys.problem(key);
+      if (problem !== undefined) return `${lineText(transaction)}: ${problem}`;
+    }
+  return undefined;
 }
 
 /** `--budget` and `--seconds` as the checkers take them. */
@@ -139,6 +161,7 @@ export function readTransactionFile(
   const format = formatOf(source, options.format);
   const parsed = readTransactionRecording(source.files, format);
   if (!parsed.ok) throw refusal(source, parsed.problems, format);
+  printNotes(notesOf(source, parsed.notes));
   return { ...parsed.value, history: withInitialState(parsed.value.history, options.initial) };
 }
 

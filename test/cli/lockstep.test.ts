@@ -127,7 +127,7 @@ describe('judge', () => {
   test('a history of the object is ok', async () => {
     const { status, stdout } = await judged([write, operation('b', { type: 'read' }, 3, 1)]);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/^\[ok\] 2 operations on a register in [\d.]+ s\n$/);
+    expect(stdout).toMatch(/\n\[ok\] 2 operations on a register in [\d.]+ s\n$/);
   });
 
   test('a non-linearizable history is a violation, explained, with the command that reproduces it', async () => {

@@ -4,6 +4,7 @@
  * vector key) becomes `Unread`. Only unbalanced brackets, unterminated strings and incomplete maps stop the reader.
  */
 import { characterNamed, meaningOf, unescaped } from './edn-atoms.ts';
+import { EventScanner } from './edn-events.ts';
 import { Unread } from './unread.ts';
 
 /** An EDN syntax error. `line` counts from 1. */
@@ -30,10 +31,11 @@ export function readEdn(text: string): EdnForm[] {
 }
 
 /**
- * The records of a file, one at a time: its top-level forms, or the elements of the one vector or list that it consists
+ * The records of a file, a few at a time: its top-level forms, or the elements of the one vector or list that it consists
  * of. Each piece of the text must end with a line. Throws EdnError.
  */
-export function* ednRecords(pieces: Iterable<string>): Generator<EdnForm> {
+export function* ednRecords(pieces: Iterable<string>): Generator<readonly EdnForm[]> {
+  let batch: EdnForm[] = [];
   const rest = pieces[Symbol.iterator]();
   const reader = new Reader('', rest);
   try {
@@ -43,8 +45,11 @@ export function* ednRecords(pieces: Iterable<string>): Generator<EdnForm> {
     if (closer !== undefined) reader.skipBracket();
     for (let next = reader.peek(); next !== closer; next = reader.peek()) {
       if (next === undefined) throw new EdnError(`${opener} is never closed`, line);
-      yield { line: reader.line, value: reader.wholeForm() };
+      if (batch.push({ line: reader.line, value: reader.wholeForm() }) < batchLength) continue;
+      yield batch;
+      batch = [];
     }
+    yield batch;
     if (closer === undefined) return;
     reader.skipBracket();
     if (reader.peek() !== undefined) throw new EdnError('an event must be a map', line);
@@ -61,6 +66,8 @@ export function firstEdn(text: string): { readonly value: unknown; readonly isAl
 }
 
 const closers: Record<string, string> = { '(': ')', '[': ']', '#{': '}' };
+/** Resuming a generator for each record would cost as much as reading it. */
+const batchLength = 64;
 const depthMax = 500;
 
 const code = (character: string) => character.charCodeAt(0);
@@ -92,6 +99,7 @@ class Reader {
   #depth = 0;
   readonly #keywords: string[] = Array(keywordsMax).fill('');
   readonly #codes = new Int32Array(2 * keywordsMax);
+  #scanner: EventScanner | undefined;
   line = 1;
 
   /** `pieces` continue the text. */
@@ -102,6 +110,15 @@ class Reader {
 
   /** The first character of the next form, in this piece or a later one; `undefined` at the end. */
   peek(): string | undefined {
+    // The usual case: a map begins on the next line.
+    if (
+      this.#text.charCodeAt(this.#at) === newline &&
+      this.#text.charCodeAt(this.#at + 1) === openBrace
+    ) {
+      this.#at++;
+      this.line++;
+      return '{';
+    }
     while (!this.#acrossPieces(this.skipSpace)) if (!this.#extend()) return undefined;
     return this.#text[this.#at];
   }
@@ -112,7 +129,15 @@ class Reader {
 
   /** Like `form`, for a form that may continue in later pieces. */
   wholeForm(): unknown {
-    return this.#acrossPieces(this.form);
+    this.#scanner ??= new EventScanner();
+    const event = this.#scanner.scan(this.#text, this.#at);
+    if (event !== undefined) {
+      this.#at = this.#scanner.end;
+      return event;
+    }
+    const form = this.#acrossPieces(this.form);
+    this.#scanner.learn(form);
+    return form;
   }
 
   /** Repeats a read that ran into the end of the text, with more text. */

@@ -99,14 +99,14 @@ export function inLines(problems: FormatProblem[]): FormatProblem[] {
 /** Positions of an invocation and of its completion. */
 export interface Span {
   readonly from: number;
-  to?: number;
+  to?: number | undefined;
 }
 
 interface Pair extends Span {
   /** The number of earlier invocations. */
   readonly ordinal: number;
   readonly invocation: HistoryEvent;
-  completion?: HistoryEvent;
+  completion: HistoryEvent | undefined;
 }
 
 /** Matches completions with invocations, in invocation order. */
@@ -122,19 +122,31 @@ export function matchEvents(events: readonly HistoryEvent[]): {
 /** Calls `take` for each operation when it completes, and at the end for those that never do. Returns the errors. */
 function forEachPair(events: Iterable<HistoryEvent>, take: (pair: Pair) => void): FormatProblem[] {
   const problems: FormatProblem[] = [];
-  const open = new Map<string, Pair | undefined>();
-  let [position, ordinal] = [-1, 0];
+  const processes = new Map<string, { open: Pair | undefined }>();
+  let position = -1;
+  let ordinal = 0;
   for (const event of events) {
     position++;
     const { process, type, f, line } = event;
-    const current = open.get(process);
+    let own = processes.get(process);
+    if (own === undefined) {
+      own = { open: undefined };
+      processes.set(process, own);
+    }
+    const current = own.open;
     if (process === '') problems.push({ line, message: 'an event has no process' });
     else if (type === 'invoke') {
       if (current !== undefined) {
         problems.push({ line, message: `process ${process} already has an open operation` });
         take(current);
       }
-      open.set(process, { from: position, ordinal: ordinal++, invocation: event });
+      own.open = {
+        from: position,
+        to: undefined,
+        ordinal: ordinal++,
+        invocation: event,
+        completion: undefined,
+      };
     } else if (current === undefined) {
       problems.push({ line, message: `process ${process} has a completion without an invocation` });
     } else {
@@ -147,9 +159,9 @@ function forEachPair(events: Iterable<HistoryEvent>, take: (pair: Pair) => void)
       current.to = position;
       current.completion = event;
       take(current);
-      open.set(process, undefined);
+      own.open = undefined;
     }
   }
-  for (const pair of open.values()) if (pair !== undefined) take(pair);
+  for (const { open } of processes.values()) if (open !== undefined) take(open);
   return problems;
 }

@@ -2,11 +2,14 @@
  * Translates events and recorded operations into an object's operations, using its vocabulary. Any object may be
  * instantiated once per key (jepsen.independent): the input then has a `key`, and the history is checked key by key.
  */
-import type { Operation } from '../history.ts';
-import { contentKey } from '../plain.ts';
+import type { History, Operation } from '../history.ts';
+import { contentKey, sameContent } from '../plain.ts';
+import { isReply } from './completed-value.ts';
 import type { HistoryEvent, Interpret } from './events.ts';
 import { Keys } from './keys.ts';
+import type { Notes } from './notes.ts';
 import {
+  fits,
   inputProblem,
   isScalar,
   kindProblem,
@@ -15,18 +18,40 @@ import {
   wordFor,
 } from './vocabulary.ts';
 
-/** Returns an interpreter for the events of one history in the given format. */
-export function interpreter({ words, keyed }: Vocabulary, format: string): Interpret {
+export interface Reading {
+  readonly format: string;
+  readonly notes: Notes;
+  /** Whether a pair is one value, such as [version value], and not [key value]. */
+  readonly hasPairs?: boolean;
+}
+
+/** Returns an interpreter for the events of one history. */
+export function interpreter(
+  { words, keyed }: Vocabulary,
+  { format, notes, hasPairs }: Reading,
+): Interpret {
   const types = new Map<string, string>();
   for (const [type, { f }] of Object.entries(words)) for (const name of f) types.set(name, type);
   const keys = new Keys();
   const isFilled = format === 'porcupine-kv';
   let hasKeys: boolean | undefined = keyed;
+  let hasBegun = false;
   return (invocation, completion) => {
     const type = types.get(invocation.f);
-    if (type === undefined) return noWord(invocation, types);
+    if (type === undefined) {
+      if (hasBegun || !isSetup(invocation, completion)) return noWord(invocation, types);
+      notes.add(
+        'init',
+        invocation.line,
+        () => 'init is no operation of the object, and is skipped',
+      );
+      return [];
+    }
+    hasBegun = true;
     const word = words[type]!;
-    hasKeys ??= isKeyed(invocation, word);
+    hasKeys ??= hasPairs ? invocation.key !== undefined : isKeyed(invocation, word);
+    const strayKey = hasKeys ? undefined : keyProblem(invocation, word, notes);
+    if (strayKey !== undefined) return strayKey;
     const asked = hasKeys ? withoutKey(invocation, isFilled) : invocation;
     if (typeof asked === 'string') return asked;
     const problem = hasKeys ? keys.problem(asked.key) : undefined;
@@ -39,11 +64,54 @@ export function interpreter({ words, keyed }: Vocabulary, format: string): Inter
     if (hasKeys) input.key = String(asked.key);
     if (word.each !== undefined) return oneByOne(input, answered);
     if (word.owned) input.owner = invocation.process;
-    const wrong = addFields(input, asked, word) ?? kindProblem(word, input);
+    const given = withArguments(word, asked, answered, notes);
+    if (typeof given === 'string') return given;
+    const wrong = addFields(input, given, word) ?? kindProblem(word, input);
     if (wrong !== undefined) return wrong;
     const { outcome, output } = answerOf(word, answered);
     return { input, outcome, output };
   };
+}
+
+/** For a history without keys: a key would be dropped, and a pair may have been meant as one. */
+function keyProblem(invocation: HistoryEvent, word: Word, notes: Notes): string | undefined {
+  const { f, key, line } = invocation;
+  if (!isKeyed(invocation, word)) return undefined;
+  if (key !== undefined || (word.answer === 'value' && word.fields.length === 0))
+    return `this ${f} has a key, and earlier operations have none`;
+  if (word.isCompound)
+    notes.add('pair', line, () => 'a pair is one value, because no read is invoked as [key nil]');
+  return undefined;
+}
+
+/** An operation that prepares the system before the test, and has no value. */
+function isSetup(invocation: HistoryEvent, completion: HistoryEvent | undefined): boolean {
+  return invocation.f === 'init' && (invocation.value ?? completion?.value ?? null) === null;
+}
+
+/** The event that has the arguments of an operation, or what is wrong with the completion. */
+function withArguments(
+  word: Word,
+  invocation: HistoryEvent,
+  completion: HistoryEvent | undefined,
+  notes: Notes,
+): HistoryEvent | string {
+  if (word.fields.length === 0 || word.answer === 'value' || completion?.type !== 'ok')
+    return invocation;
+  const { f, line, value = null } = completion;
+  const invoked = invocation.value ?? null;
+  if (value === null || sameContent(value, invoked)) return invocation;
+  if (value === false && word.answer === 'nothing' && word.reply === undefined)
+    return `${f} returned false; an operation that was refused ends in :fail`;
+  if (typeof value === 'boolean' && word.answer !== 'nothing') return invocation;
+  const change = (): string =>
+    `${f} was invoked with ${shown(invoked)} and completed with ${shown(value)}`;
+  if (isReply(word, invoked, value) || addFields({}, completion, word) !== undefined) {
+    notes.add(`${f} reply`, line, () => `${change()}, which is taken as a reply and not checked`);
+    return invocation;
+  }
+  notes.add(`${f} value`, line, () => `${change()}; the completion's value counts, as in Knossos`);
+  return completion;
 }
 
 function noWord({ f, value }: HistoryEvent, types: ReadonlyMap<string, string>): string {
@@ -58,8 +126,9 @@ function noWord({ f, value }: HistoryEvent, types: ReadonlyMap<string, string>):
 function isKeyed({ key, value }: HistoryEvent, { fields }: Word): boolean {
   if (key !== undefined) return true;
   if (!Array.isArray(value) || value.length !== 2 || !isScalar(value[0])) return false;
-  const [, inner] = value as [unknown, unknown];
-  if (fields.length === 0) return (inner ?? null) === null;
+  const [first, inner] = value as [unknown, unknown];
+  const isEmpty = inner === null || (Array.isArray(inner) && inner.every((part) => part === null));
+  if (fields.length === 0) return first !== null && isEmpty;
   return fields.length === 1 || !isScalar(inner);
 }
 
@@ -69,9 +138,14 @@ const amounts: Readonly<Record<number, string>> = { 2: 'two', 3: 'three' };
 function addFields(
   input: Record<string, unknown>,
   { f, value }: HistoryEvent,
-  { fields }: Word,
+  word: Word,
 ): string | undefined {
+  const { fields } = word;
   if (fields.length === 0) return undefined;
+  if (fields.length === 1 && word.isCompound && value !== undefined) {
+    input[fields[0]!] = value;
+    return undefined;
+  }
   const isMap = typeof value === 'object' && value !== null && !Array.isArray(value);
   const given: readonly unknown[] = isMap
     ? fields.map((name) => (value as Record<string, unknown>)[name])
@@ -80,7 +154,7 @@ function addFields(
       : Array.isArray(value) && value.length === fields.length
         ? value
         : [];
-  const isWhole = given.length === fields.length && given.every(isScalar);
+  const isWhole = given.length === fields.length && given.every((one) => fits(word, one));
   if (!isWhole)
     return `a ${f} has ${fields.length === 1 ? 'no scalar value' : `not ${amounts[fields.length]} values`}`;
   for (let at = 0; at < fields.length; at++) input[fields[at]!] = given[at];
@@ -103,7 +177,7 @@ function answerOf(word: Word, completion: HistoryEvent | undefined): Answered {
 }
 
 function oneByOne(input: object, completion: HistoryEvent | undefined) {
-  if (completion?.type === 'fail') return [];
+  if (completion?.type === 'fail') return { input, outcome: 'fail' as const };
   if (completion?.type !== 'ok')
     return 'an incomplete drain removed unknown elements: end the history before it';
   const taken = completion.value ?? [];
@@ -116,6 +190,30 @@ function oneByOne(input: object, completion: HistoryEvent | undefined) {
 /** Sorts set members by content key, as the object does. Many programs omit the value for an empty set. */
 function membersIn(answer: unknown): unknown {
   return Array.isArray(answer) ? sorted(answer) : (answer ?? []);
+}
+
+/**
+ * A write's value may be a map of named arguments, `{:value 3}`. It is one if no read returns a map.
+ */
+export function withNamedValues(history: History, notes: Notes): History {
+  const isNamed = ({ input }: Operation): boolean => {
+    const { value } = input as { readonly value?: unknown };
+    return typeof value === 'object' && value !== null && 'value' in value;
+  };
+  const isMap = (value: unknown): boolean => !isScalar(value ?? null) && !Array.isArray(value);
+  if (!history.some(isNamed) || history.some(({ output }) => isMap(output))) return history;
+  return history.map((operation) => {
+    if (!isNamed(operation)) return operation;
+    const input = operation.input as { readonly value: { readonly value: unknown } };
+    const { value, ...others } = input.value;
+    for (const name of Object.keys(others))
+      notes.add(
+        `value ${name}`,
+        operation.line!,
+        () => `the field ${name} of the value is not used`,
+      );
+    return { ...operation, input: { ...input, value } };
+  });
 }
 
 function sorted(members: readonly unknown[]): unknown[] {
@@ -150,7 +248,8 @@ function answerWithoutKey(
   if (completion === undefined || completion.type !== 'ok') return completion;
   if (completion.key === undefined && (completion.value ?? null) === null) return completion;
   const answered = withoutKey(completion, isFilled);
-  if (typeof answered === 'string' || String(answered.key) === String(key)) return answered;
+  if (typeof answered === 'string' || answered.key === key || String(answered.key) === String(key))
+    return answered;
   return `it was invoked with key ${key}, but completed with key ${answered.key}`;
 }
 

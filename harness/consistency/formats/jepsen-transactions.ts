@@ -22,7 +22,7 @@ import type {
 import { type HistoryEvent, inLines, matchEvents, type Span } from './events.ts';
 import type { FormatProblem, Parsed } from './format-problem.ts';
 import { readNdjson } from './ndjson.ts';
-import { type FormatName, readEvents } from './read-history.ts';
+import { type FormatName, notesOf, readEvents } from './read-history.ts';
 import { located, locatedProblems, type Source } from './source.ts';
 import { vocabularies } from './vocabulary.ts';
 
@@ -60,7 +60,9 @@ export function readTransactionRecording(
   const parsed = fromEvents(read.value.result);
   if (!parsed.ok) return locatedProblems(source, parsed.problems);
   const history = { ...parsed.value, transactions: located(source, parsed.value.transactions) };
-  return { ok: true, value: { history, faults: faultsOf(read.value.nemesis) } };
+  const notes = notesOf(source, read.value.unused ?? []);
+  const value = { history, faults: faultsOf(read.value.nemesis) };
+  return { ok: true, value, ...(notes.length > 0 && { notes }) };
 }
 
 function fromNdjson(source: Source): Parsed<TransactionRecording> {

@@ -4,6 +4,7 @@
  * file. Several files are merged by :index or :time.
  */
 import type { NemesisEvent } from '../faults.ts';
+import { PlainEvent } from './edn-events.ts';
 import type { HistoryEvent, Recorded } from './events.ts';
 import {
   type FormatProblem,
@@ -12,7 +13,8 @@ import {
   problemsMax,
 } from './format-problem.ts';
 import type { Form } from './json-forms.ts';
-import { fileIndexOf, filesOf, formsOf, type Source } from './source.ts';
+import { Notes } from './notes.ts';
+import { batchesOf, fileIndexOf, filesOf, formsOf, type Source } from './source.ts';
 import { asWritten } from './times.ts';
 import { Unread, unreadIn } from './unread.ts';
 
@@ -22,6 +24,8 @@ export type Consume<T> = (events: Iterable<HistoryEvent>) => T;
 export interface Consumed<T> {
   readonly result: T;
   readonly nemesis: readonly NemesisEvent[];
+  /** The fields of client events that mean nothing to the reader. */
+  readonly unused?: readonly FormatProblem[];
 }
 
 /**
@@ -32,7 +36,10 @@ export function readJepsenEvents<T>(source: Source, consume: Consume<T>): Parsed
   try {
     const streamed = filesOf(source).length === 1 ? stream(source, consume) : undefined;
     if (streamed !== undefined) return { ok: true, value: streamed };
-    return consumed(recorded(inOrder([...formsOf(source)]).map(toEvent)), consume);
+    const notes = new Notes();
+    const events = inOrder([...formsOf(source)]).map((form) => toEvent(form, notes));
+    const read = consumed(recorded(events), consume);
+    return read.ok ? { ok: true, value: { ...read.value, unused: notes.list() } } : read;
   } catch (error) {
     if (!(error instanceof HistoryFormatError)) throw error;
     return { ok: false, problems: error.problems };
@@ -49,32 +56,34 @@ function stream<T>(source: Source, consume: Consume<T>): Consumed<T> | undefined
   const nemesis: NemesisEvent[] = [];
   const problems: FormatProblem[] = [];
   const isClient = new Map<string, boolean>();
+  const notes = new Notes();
   let isComplete = false;
   function* events(): Generator<HistoryEvent> {
     let count = 0;
     let before = -1;
-    for (const form of formsOf(source)) {
-      const index = indexOf(form);
-      if (typeof index === 'number' && index <= before) return;
-      before = typeof index === 'number' ? index : -1;
-      const event = toEvent(form);
-      if (!('process' in event)) {
-        if (problems.push(event) === problemsMax) throw new HistoryFormatError(problems);
-        continue;
+    for (const batch of batchesOf(source))
+      for (const form of batch) {
+        const index = indexOf(form);
+        if (typeof index === 'number' && index <= before) return;
+        before = typeof index === 'number' ? index : -1;
+        const event = toEvent(form, notes);
+        if (!('process' in event)) {
+          if (problems.push(event) === problemsMax) throw new HistoryFormatError(problems);
+          continue;
+        }
+        const { process } = event;
+        if (!isNumber(process) && !isClient.has(process)) isClient.set(process, isOfClient(event));
+        if (isNumber(process) || isClient.get(process)) {
+          count++;
+          yield event;
+        } else if (!isOfClient(event)) nemesis.push(nemesisEvent(event, count - 1));
+        else return;
       }
-      const { process, f, value } = event;
-      if (!isNumber(process) && !isClient.has(process)) isClient.set(process, isOfClient(event));
-      if (isNumber(process) || isClient.get(process)) {
-        count++;
-        yield event;
-      } else if (!isOfClient(event)) nemesis.push({ after: count - 1, f, value });
-      else return;
-    }
     if (problems.length > 0) throw new HistoryFormatError(problems);
     isComplete = true;
   }
   const result = consume(events());
-  return isComplete ? { result, nemesis } : undefined;
+  return isComplete ? { result, nemesis, unused: notes.list() } : undefined;
 }
 
 /** Separates client events from nemesis events, or returns the errors. */
@@ -90,11 +99,18 @@ export function recorded(all: readonly (HistoryEvent | FormatProblem)[]): Parsed
     if (!('process' in event)) problems.push(event);
     else if (isNumber(event.process) || (names.has(event.process) && !isNemesis(event.process)))
       events.push(event);
-    else nemesis.push({ after: events.length - 1, f: event.f, value: event.value });
+    else nemesis.push(nemesisEvent(event, events.length - 1));
   }
   if (problems.length > 0) return { ok: false, problems: problems.slice(0, problemsMax) };
   return { ok: true, value: { events, nemesis } };
 }
+
+const nemesisEvent = ({ f, value, time }: HistoryEvent, after: number): NemesisEvent => ({
+  after,
+  f,
+  value,
+  time,
+});
 
 /** A process is a client if its name is a number, or if it has an event that a nemesis does not. */
 const isOfClient = ({ type, f }: HistoryEvent) => type !== 'info' || f === 'txn';
@@ -145,19 +161,38 @@ const types = new Map<unknown, HistoryEvent['type']>(
   ),
 );
 
-function toEvent({ value: form, line }: Form): HistoryEvent | FormatProblem {
+/** The fields that are read, and the remarks that Jepsen itself adds. */
+const knownFields = new Set(
+  'index time type process f value key final? error exception node'.split(' '),
+);
+
+function toEvent({ value: form, line }: Form, notes: Notes): HistoryEvent | FormatProblem {
+  if (form instanceof PlainEvent) {
+    const { process, f, value, key, time } = form;
+    const type = types.get(form.type);
+    // The usual event needs none of the checks below.
+    if (
+      typeof process === 'number' &&
+      typeof f === 'string' &&
+      type !== undefined &&
+      key === undefined
+    )
+      return { line, time: asWritten(time), process: String(process), type, f, value };
+  }
   if (typeof form !== 'object' || form === null || Array.isArray(form) || form instanceof Unread)
     return { line, message: 'an event must be a map' };
   const { process, type, f = '', value, key, time } = form as Record<string, unknown>;
   const name = process === undefined ? '' : String(process);
   if (!isNumber(name) && isNemesis(name))
-    return { line, process: name, type: 'info', f: named(f), value };
+    return { line, time: asWritten(time), process: name, type: 'info', f: named(f), value };
   const kind = types.get(type);
   if (kind === undefined)
     return { line, message: type === undefined ? noEvent(form) : noType(type) };
   if (typeof f !== 'string') return { line, message: 'f is not a name' };
   const unread = unreadIn(value) ?? unreadIn(process) ?? unreadIn(key);
   if (unread !== undefined) return { line, message: unread.reason };
+  for (const field in form)
+    if (!knownFields.has(field)) notes.add(field, line, () => `the field ${field} is not used`);
   const event = { line, time: asWritten(time), process: name, type: kind, f: named(f), value };
   const keyed = key === undefined ? event : { ...event, key };
   return (form as Record<string, unknown>)['final?'] === true ? { ...keyed, isFinal: true } : keyed;

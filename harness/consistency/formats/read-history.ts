@@ -1,13 +1,15 @@
 /** Detects the format of a history file, and reads it for an object. */
 import { type Fault, faultsOf } from '../faults.ts';
-import type { History } from '../history.ts';
+import type { History, Operation } from '../history.ts';
+import { lineText } from '../whereabouts.ts';
 import { type HistoryEvent, type Interpret, pairEvents } from './events.ts';
 import { isOfFirstRelease } from './first-release.ts';
-import type { Parsed } from './format-problem.ts';
-import { type Accept, acceptor, interpreter } from './interpret.ts';
+import type { FormatProblem, Parsed } from './format-problem.ts';
+import { acceptor, interpreter, withNamedValues } from './interpret.ts';
 import { type Consume, type Consumed, consumed, readJepsenEvents } from './jepsen.ts';
 import { readLogLines } from './log-lines.ts';
 import { type Recording, readNdjson, readNdjsonFaults } from './ndjson.ts';
+import { Notes } from './notes.ts';
 import { filesOf, located, locatedProblems, type Source, startOf } from './source.ts';
 import type { Vocabulary } from './vocabulary.ts';
 import type { EventFormat } from './write-events.ts';
@@ -59,15 +61,14 @@ function withoutComments(text: string): string {
   }
 }
 
-/** How to read a history for an object: `interpret` translates events, and `accept` validates recorded operations. */
+/** How to read a history for an object. */
 export interface Meaning {
-  readonly interpret: Interpret;
-  readonly accept: Accept;
+  readonly vocabulary: Vocabulary;
+  readonly format: FormatName;
 }
 
-/** Builds a `Meaning` from an object's vocabulary. Use each result for one history only. */
 export function meaningOf(vocabulary: Vocabulary, format: FormatName): Meaning {
-  return { interpret: interpreter(vocabulary, format), accept: acceptor(vocabulary) };
+  return { vocabulary, format };
 }
 
 /** Event formats require a `meaning`. */
@@ -86,22 +87,47 @@ export function readRecording(
   format: FormatName,
   meaning: Meaning | undefined,
 ): Parsed<Recording> {
-  if (format === 'ndjson' || format === 'json') return readNdjson(source, meaning?.accept);
-  const interpret = meaning?.interpret;
-  if (interpret === undefined) {
+  if (format === 'ndjson' || format === 'json')
+    return readNdjson(source, meaning && acceptor(meaning.vocabulary));
+  if (meaning === undefined) {
     const message = `the ${format} format has no mapping to this object's operations; use ndjson`;
     return locatedProblems(source, [{ line: 1, message }]);
   }
+  const keyed = readOperations(source, meaning, false);
+  if (keyed.ok || !meaning.vocabulary.words.write?.isCompound) return keyed;
+  // Only the reads show whether a pair is [key value] or one value.
+  const paired = readOperations(source, meaning, true);
+  const isRead = ({ input }: Operation): boolean => (input as { type: string }).type === 'read';
+  return paired.ok && paired.value.history.some(isRead) ? paired : keyed;
+}
+
+function readOperations(
+  source: Source,
+  { vocabulary, format }: Meaning,
+  hasPairs: boolean,
+): Parsed<Recording> {
   const [only, second] = filesOf(source);
   const mayBeOld = second === undefined && /^\{(:process |"process":)"/.test(startOf(source));
-  const read = readEvents(source, format, (events) =>
-    mayBeOld ? pairAsWritten(only!.text(), [...events], interpret) : pairEvents(events, interpret),
-  );
+  const read = readEvents(source, format, (events) => {
+    const notes = new Notes();
+    const interpret = interpreter(vocabulary, { format, notes, hasPairs });
+    const paired = mayBeOld
+      ? pairAsWritten(only!.text(), [...events], interpret)
+      : pairEvents(events, interpret);
+    return { paired, notes };
+  });
   if (!read.ok) return locatedProblems(source, read.problems);
-  const { result, nemesis } = read.value;
-  if (!result.ok) return locatedProblems(source, result.problems);
-  const history = located(source, result.value);
-  return { ...result, value: { history, faults: faultsOf(nemesis) } };
+  const { result, nemesis, unused = [] } = read.value;
+  const { paired } = result;
+  if (!paired.ok) return locatedProblems(source, paired.problems);
+  const history = located(source, withNamedValues(paired.value, result.notes));
+  const notes = [...(paired.notes ?? []), ...notesOf(source, [...result.notes.list(), ...unused])];
+  const value = { history, faults: faultsOf(nemesis) };
+  return { ok: true, value, ...(notes.length > 0 && { notes }) };
+}
+
+export function notesOf(source: Source, notes: readonly FormatProblem[]): readonly string[] {
+  return located(source, notes).map((note) => `${lineText(note)}: ${note.message}`);
 }
 
 /** Like `pairEvents`, but keeps the meaning of a file that the first release wrote. */

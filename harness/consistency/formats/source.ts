@@ -38,18 +38,23 @@ export const fileIndexOf = (line: number): number => Math.floor(line / linesPerF
 
 /** The records of all files, in EDN or JSON; `isJson` rules out EDN. Throws HistoryFormatError. */
 export function* formsOf(source: Source, isJson = false): Generator<Form> {
+  for (const batch of batchesOf(source, isJson)) yield* batch;
+}
+
+/** Like `formsOf`, a few at a time. */
+export function* batchesOf(source: Source, isJson = false): Generator<readonly Form[]> {
   for (const [index, file] of filesOf(source).entries()) {
     const offset = index * linesPerFile;
     const moved = <T extends { readonly line: number }>(one: T): T =>
       offset === 0 ? one : { ...one, line: one.line + offset };
     if (isJson || /^\s*\[?\s*\{\s*"/.test(file.start)) {
       const { forms, problems } = readJsonForms(file.text());
-      for (const form of forms) yield moved(form);
+      yield forms.map(moved);
       if (problems.length > 0) throw new HistoryFormatError(problems.map(moved));
       continue;
     }
     try {
-      for (const form of ednRecords(file.pieces())) yield moved(form);
+      for (const batch of ednRecords(file.pieces())) yield offset === 0 ? batch : batch.map(moved);
     } catch (error) {
       if (!(error instanceof EdnError)) throw error;
       throw new HistoryFormatError([moved({ line: error.line, message: error.message })]);

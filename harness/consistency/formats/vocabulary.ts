@@ -22,6 +22,8 @@ export interface Word {
   readonly each?: string;
   /** The input's `owner` is the process. */
   readonly owned?: true;
+  /** The fields may be lists and maps too. */
+  readonly isCompound?: true;
   /** Fields with a stricter type than any scalar. */
   readonly kinds?: Readonly<Record<string, keyof typeof kindsOfFields>>;
 }
@@ -46,6 +48,7 @@ export interface Vocabulary {
 const read: Word = { f: ['read'], fields: [], answer: 'value' };
 const write: Word = { f: ['write'], fields: ['value'], answer: 'nothing' };
 const cas: Word = { f: ['cas'], fields: ['from', 'to'], answer: 'took place or failed' };
+const compound = (word: Word): Word => ({ ...word, isCompound: true });
 const put = (f: string): Word => ({ f: [f], fields: ['value'], answer: 'nothing' });
 /** An insertion into a collection in which `null` means empty. */
 const fill = (f: string): Word => ({ ...put(f), kinds: { value: 'value' } });
@@ -61,8 +64,8 @@ const ofSets: Vocabulary['words'] = {
 
 /** Keyed by the object's name. */
 export const vocabularies: Readonly<Record<string, Vocabulary>> = {
-  register: { words: { read, write } },
-  'cas-register': { words: { read, write, cas } },
+  register: { words: { read, write: compound(write) } },
+  'cas-register': { words: { read, write: compound(write), cas: compound(cas) } },
   kv: {
     keyed: true,
     words: {
@@ -180,8 +183,9 @@ export function inputProblem({ words, keyed }: Vocabulary, input: unknown): stri
   if (word === undefined || word.each !== undefined)
     return `there is no operation ${contentKey(type)}; there are ${namesOf(words)}`;
   const needed = [...(keyed ? ['key'] : []), ...(word.owned ? ['owner'] : []), ...word.fields];
-  const missing = needed.find((name) => !isScalar((input as Record<string, unknown>)[name]));
-  if (missing !== undefined) return `its input has no scalar field ${missing}`;
+  const missing = needed.find((name) => !fits(word, (input as Record<string, unknown>)[name]));
+  if (missing !== undefined)
+    return `its input has no ${word.isCompound ? '' : 'scalar '}field ${missing}`;
   return kindProblem(word, input as Record<string, unknown>);
 }
 
@@ -198,6 +202,12 @@ export function kindProblem({ kinds }: Word, input: Record<string, unknown>): st
   return undefined;
 }
 
+/** Whether the value can be a field of the operation. */
+export function fits({ isCompound }: Word, value: unknown): boolean {
+  return isCompound ? value !== undefined : isScalar(value);
+}
+
 export function isScalar(value: unknown): boolean {
-  return value === null || ['string', 'number', 'boolean'].includes(typeof value);
+  const type = typeof value;
+  return type === 'number' || type === 'string' || type === 'boolean' || value === null;
 }

@@ -37,6 +37,15 @@ nav:empty, .plain nav { display: none; }
 nav { display: flex; gap: .75rem; align-items: center; margin: .75rem 0; color: var(--soft); }
 button { font: inherit; color: inherit; background: var(--fill); border: 1px solid var(--line); border-radius: 6px;
   padding: .1rem .6rem; cursor: pointer; }
+.plots h2 { font-size: .95rem; margin: .75rem 0 0; }
+.plots p { color: var(--soft); }
+.plots svg { font-size: 11px; }
+.plots .ok { color: var(--helper); }
+.plots .fail { color: var(--core); }
+.plots .info { color: var(--order); }
+.dots { stroke: currentColor; stroke-width: 3.5; stroke-linecap: round; }
+.rate { fill: none; stroke: currentColor; stroke-width: 1.5; }
+.fault path { stroke: var(--fault); stroke-width: 2; }
 pre { overflow-x: auto; padding: 1rem; border: 1px solid var(--line); border-radius: 8px; line-height: 1.45; }
 `;
 

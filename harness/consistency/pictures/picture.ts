@@ -40,21 +40,37 @@ export interface Page {
 
 export function pageOf({ title, picture, words, left }: Page): string {
   const note = left > 0 ? `<p>Not drawn: ${left} more.</p>` : '';
+  const main = `<div id="lanes" tabindex="0" role="img" aria-label="operations by process"></div>
+<nav><button id="previous" type="button">&larr;</button><span id="which"></span>
+<button id="next" type="button">&rarr;</button></nav>${note}
+<pre>${asText(words)}</pre>`;
+  const scripts = `<script type="application/json" id="picture">${jsonForScript(picture)}</script>
+<script>${pageScript}</script>`;
+  return framed(title, main, scripts);
+}
+
+/** A page for a verdict that has no picture. */
+export function wordsPage(title: string, words: string): string {
+  return framed(title, words === '' ? '' : `<pre>${asText(words)}</pre>`, '');
+}
+
+/** The page with more markup at the end of its content. */
+export function withSection(page: string, section: string): string {
+  return page.replace('</main>', () => `${section}</main>`);
+}
+
+function framed(title: string, main: string, scripts: string): string {
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><title>${asText(title)}</title>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <style>${pageStyle}</style></head>
 <body><header><h1>${asText(title)}</h1><p id="caption"></p></header>
-<main><div id="lanes" tabindex="0" role="img" aria-label="operations by process"></div>
-<nav><button id="previous" type="button">&larr;</button><span id="which"></span>
-<button id="next" type="button">&rarr;</button></nav>${note}
-<pre>${asText(words)}</pre></main>
-<script type="application/json" id="picture">${jsonForScript(picture)}</script>
-<script>${pageScript}</script></body></html>
+<main>${main}</main>
+${scripts}</body></html>
 `;
 }
 
-function asText(text: string): string {
+export function asText(text: string): string {
   const entities: Record<string, string> = {
     '&': '&amp;',
     '<': '&lt;',

@@ -30,13 +30,25 @@ const operationsFree = 1_000;
 const acceptedPerOperation = 50;
 const checking = { afterInfo: 'go on', stepsMax: 20_000 } as const;
 
-const vacuous = (lack: Lack): Vacuity => ({ verdict: 'vacuous', lack, reason: lacks[lack] });
+export const vacuous = (lack: Lack): Vacuity => ({ verdict: 'vacuous', lack, reason: lacks[lack] });
 const order: readonly string[] = [...Object.keys(lacks), 'undecided', 'could-fail'];
 const rank = (one: Vacuity): number => order.indexOf('lack' in one ? one.lack : one.verdict);
 
 /** The result for the histories of both. It is commutative and associative. */
 export function mergeVacuity(a: Vacuity, b: Vacuity): Vacuity {
   return rank(b) > rank(a) ? b : a;
+}
+
+/** A check that tolerates what the object's other states return may still reject other outputs. */
+function* spoil(history: History, object: AnyObject | undefined): Spoiler<History> {
+  if (object !== undefined) {
+    const spoiler = spoilWithObject(history, object);
+    let next = spoiler.next();
+    if (next.done) return next.value;
+    for (; !next.done; next = spoiler.next()) yield next.value;
+    if (next.value === undefined) return undefined;
+  }
+  return yield* spoilWithoutObject(history);
 }
 
 /** Collects the accepted histories of one workload and one checker. */
@@ -56,7 +68,7 @@ export class VacuityCheck {
   add(history: History, checker: Checker): this {
     const { object } = checker;
     const check = checker.check ?? ((spoiled) => checkLinearizable(spoiled, object!, checking));
-    const spoiler = object ? spoilWithObject(history, object) : spoilWithoutObject(history);
+    const spoiler = spoil(history, object);
     return this.#add(history, spoiler, (spoiled) => this.#ask(spoiled.length, check, spoiled));
   }
 
@@ -93,7 +105,7 @@ export class VacuityCheck {
       if (next.value === undefined || !isAccepted) return { verdict: 'undecided' };
       return vacuous(verdicts.size > 0 ? 'rejection' : next.value);
     } catch {
-      // A user's object or check need not cope with states and outputs that no real run has.
+      // A limit was reached, or a user's code cannot cope with a state that no real run has.
       return { verdict: 'undecided' };
     }
   }

@@ -5,12 +5,12 @@
  */
 import type { History, Operation } from '../history.ts';
 import { partitions } from '../linearizability/linearizability.ts';
-import type { AnyObject } from '../linearizability/steps.ts';
+import { type AnyObject, startingFrom } from '../linearizability/steps.ts';
 import { contentKey, isSameAnswer } from '../plain.ts';
 import { type Lack, otherThan, type Spoiler } from './spoiled.ts';
 
 /** Limits for one history. States may grow with each update, so their number is limited too. */
-const applicationsMax = 50_000;
+const answersMax = 50_000;
 const statesMax = 1_000;
 const sequencesMax = 64;
 const aloneMax = 4;
@@ -23,11 +23,12 @@ interface Reached {
   readonly isAcknowledged: boolean;
 }
 
-export function* spoilWithObject(history: History, object: AnyObject): Spoiler<History> {
+/** Throws RangeError at the limit on answers. */
+export function* spoilWithObject(history: History, given: AnyObject): Spoiler<History> {
+  const object = limited(given, answersMax + 2 * history.length);
   yield* withoutUpdates(history, object);
   const isObserver = (one: Operation): boolean => one.outcome === 'ok' && !isBlind(one, object);
   if (!history.some(isObserver)) return 'observation';
-  let applications = 0;
   let isAcknowledged = false;
   for (const [, indices] of partitions(history, object)) {
     const part = indices.map((index) => history[index]!);
@@ -37,15 +38,29 @@ export function* spoilWithObject(history: History, object: AnyObject): Spoiler<H
     const states = statesOf(part, object);
     if (states === undefined) return undefined;
     isAcknowledged ||= states.some((reached) => reached.isAcknowledged);
-    for (const observer of observers) {
-      applications += states.length;
-      if (applications > applicationsMax) return undefined;
-      yield* inOtherStates(history, observer, { object, states });
-    }
+    for (const observer of observers) yield* inOtherStates(history, observer, { object, states });
   }
   for (const one of computedOutputs(history, object).slice(0, aloneMax))
     yield [{ ...one, output: otherThan(one.output) }];
   return lackOf(history, object, isAcknowledged);
+}
+
+/** The same object, with a limit on the answers that it gives. */
+function limited(object: AnyObject, most: number): AnyObject {
+  let left = most;
+  const apply: AnyObject['apply'] = (state, input, observed) => {
+    const answers = object.apply(state, input, observed);
+    left -= Math.max(answers.length, 1);
+    if (left < 0) throw new RangeError('too many answers');
+    return answers;
+  };
+  const { collection, additive } = object;
+  return {
+    ...startingFrom(object, object.initial),
+    ...(collection && { collection }),
+    ...(additive && { additive }),
+    apply,
+  };
 }
 
 /** Each operation whose output needs an update, as a history of its own. */

@@ -74,7 +74,8 @@ describe('several files', () => {
         '--object',
         'register',
       );
-    expect((await run(0)).status).toBe(0);
+    // A read before the only write is linearizable, and observes nothing.
+    expect((await run(0)).status).toBe(3);
     expect((await run(20)).status).toBe(12);
     expect((await run(11)).stderr).toContain('the same :time as an event of another file');
   });

@@ -211,7 +211,7 @@ describe('no verdict rests on', () => {
     ['rotated', 'a.ndjson.1', stale, /a\.ndjson\.1 has operations too.*\[unknown]/],
     ['unrelated', 'settings.json', '{"process":"server"}', /\[ok]/],
   ])('a file of a folder that is %s', async (name, file, text, report) => {
-    write(`${name}/a.ndjson`, written);
+    write(`${name}/a.ndjson`, written, operation({ type: 'read' }, 2, 3));
     write(`${name}/${file}`, text);
     expect(await judge(name, '--object', 'register')).toMatch(report);
   });
@@ -237,11 +237,13 @@ describe('no verdict rests on', () => {
       '0\t:invoke\t:write\t3',
       '0\t:ok\t:write\t3',
       'INFO {:type :ok :f :read, :count 4 :ok 3}',
+      '0\t:invoke\t:read\tnil',
+      '0\t:ok\t:read\t3',
       '1\t:invoke\t:read\tnil',
     ];
     expect(await judge(write('history.txt', ...lines), '--object', 'register')).toContain('[ok]');
     expect(await judge(write('history.txt', ...lines, line), '--object', 'register')).toContain(
-      'history.txt:5: ',
+      'history.txt:7: ',
     );
   });
 

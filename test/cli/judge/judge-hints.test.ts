@@ -33,7 +33,7 @@ it.each([
     `If ${hint.replace(', add', ', this history is linearizable:\nadd')}\n`,
   );
   const given = await lockstep(['judge', file, '--object', object, '--initial', initial]);
-  expect(given.stdout).toMatch(/^\[ok\]/);
+  expect(given.stdout).toMatch(/^\[ok\]/m);
 });
 
 it.each<[string, [string, string, string][], string | undefined]>([
@@ -97,7 +97,7 @@ it('a lock that another process releases is a mutex', async () => {
   const judged = await lockstep(['judge', file, '--object', 'lock']);
   expect(judged.stdout).toContain('Only its holder can release a lock.');
   expect(judged.stdout).toContain('--object mutex');
-  expect((await lockstep(['judge', file, '--object', 'mutex'])).stdout).toMatch(/^\[ok\]/);
+  expect((await lockstep(['judge', file, '--object', 'mutex'])).stdout).toMatch(/^\[ok\]/m);
 });
 
 it('a lock for each key is no mutex for all of them', async () => {
@@ -124,6 +124,7 @@ it('registers of transactions that held a value at first', async () => {
 it('every object refuses what it cannot hold, and says what it can', async () => {
   const file = written('any', [[':read', 'nil', 'nil']]);
   for (const [name, { takes }] of Object.entries(initialObjects)) {
+    if (takes === 'any value') continue;
     const { status, stderr } = await lockstep([
       'judge',
       file,

@@ -75,7 +75,7 @@ it.each<[string, Step[]]>([
     ],
   ],
 ])('a %s takes the replies of real systems', async (object, steps) => {
-  expect((await judged(object, inTurn(...steps))).stdout).toMatch(/^\[ok\]/);
+  expect((await judged(object, inTurn(...steps))).stdout).toMatch(/^\[ok\]/m);
 });
 
 it('checks a reply of 1 or 0, and says which replies it does not check', async () => {

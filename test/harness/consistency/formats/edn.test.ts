@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest';
+import fc from 'fast-check';
+import { describe, expect, it, test } from 'vitest';
 import { ednRecords, readEdn } from '../../../../harness/consistency/formats/edn.ts';
 import { Unread } from '../../../../harness/consistency/formats/unread.ts';
 
@@ -101,11 +102,64 @@ describe('ednRecords', () => {
   const lines = (text: string) => text.split(/(?<=\n)/);
 
   it.each([body, `[${body}]\n`, `(${body})`])('reads the same from any pieces of %j', (text) => {
-    expect([...ednRecords(lines(text))]).toEqual(readEdn(body));
-    expect([...ednRecords([text])]).toEqual(readEdn(body));
+    expect([...ednRecords(lines(text))].flat()).toEqual(readEdn(body));
+    expect([...ednRecords([text])].flat()).toEqual(readEdn(body));
   });
 
   it.each([`[${body}`, `${body}{:d "e\n`, `[${body}] []`])('refuses %j', (text) => {
     expect(() => [...ednRecords(lines(text))]).toThrow();
   });
+});
+
+test('events that follow one with the same keys are read like any other form', () => {
+  const event = (value: string): string => `{:type :ok, :process 3, :value ${value}, :f :read}\n`;
+  const pieces = [
+    '7',
+    '007',
+    '1234567890123456789',
+    '-1',
+    '1.5',
+    '2N',
+    'nil',
+    'nile',
+    ':a',
+    ':a:b',
+    '::a',
+    ':é',
+    ':__proto__',
+    '[',
+    ']',
+    '[]',
+    ' ',
+    ',',
+    '}',
+    '{',
+    '"',
+    '#_',
+    ';',
+    '\n',
+  ];
+  const atom = fc.constantFrom('7', 'nil', ':r', ':append', '[1 2]', '[[:r 1 nil] [:w 2 [3 4 5]]]');
+  const value = fc.oneof(
+    fc
+      .array(fc.oneof(fc.constantFrom(...pieces), atom), { maxLength: 4 })
+      .map((parts) => parts.join('')),
+    fc
+      .array(fc.oneof(atom, fc.constantFrom(...pieces)), { maxLength: 4 })
+      .map((parts) => `[${parts.join(' ')}]`),
+  );
+  const outcomeOf = (read: () => unknown): unknown => {
+    try {
+      return read();
+    } catch (error) {
+      return String(error);
+    }
+  };
+  for (const each of fc.sample(value, { numRuns: 2000, seed: 1 })) {
+    const text = event('1') + event(each) + event('2');
+    expect(
+      outcomeOf(() => [...ednRecords([text])].flat()),
+      text,
+    ).toEqual(outcomeOf(() => readEdn(text)));
+  }
 });

@@ -210,7 +210,9 @@ describe('collections', () => {
       ok('0 (3)', [0, 2], dequeue, null),
       info('1', 1, dequeue),
     ]);
-    expect(read(asked('drain', 'nil') + told('drain', 'nil', 'fail'), 'queue')).toEqual([]);
+    expect(read(asked('drain', 'nil') + told('drain', 'nil', 'fail'), 'queue')).toMatchObject([
+      { input: dequeue, outcome: 'fail' },
+    ]);
     expect(errorText(asked('drain', 'nil'), 'queue')?.message).toMatch('incomplete drain');
   });
 });

@@ -51,7 +51,7 @@ for (const name of readdirSync(join(root, 'models'))) {
     writeFileSync(join(dist, 'protocols', `${name}.${ending}`), text);
 }
 
-for (const program of ['lockstep', 'check']) {
+for (const program of ['lockstep', 'check', 'judge']) {
   const { hash, text } = await bundle(program, bundleAddress);
   writeFileSync(join(dist, `${program}.cjs`), `// ${Buffer.from(hash).toString('hex')}\n${text}`);
 }

@@ -18,7 +18,11 @@ const isThread = word === 'search-thread';
 const command = isThread ? 'check' : word;
 
 // `check` of a .tla file needs neither the models nor the other commands, so its bundle is a quarter of the size.
-const program = isThread || (command === 'check' && target.endsWith('.tla')) ? 'check' : 'lockstep';
+const isCheck = isThread || (command === 'check' && target.endsWith('.tla'));
+// `judge` with a built-in object does not even need the TLA+ engine.
+const isJudge =
+  command === 'judge' && !process.argv.slice(3).some((each) => /\.(tla|[mc]?[jt]s)$/.test(each));
+const program = isCheck ? 'check' : isJudge ? 'judge' : 'lockstep';
 
 for (const flag of command === 'check' ? checkFlags : commandFlags) setFlagsFromString(flag);
 
@@ -42,7 +46,7 @@ await main(process.argv);
 
 // Exit explicitly. Otherwise Node first finishes pending optimizations and collects garbage, or
 // waits for the sockets and timers that a test or its libraries have left open.
-if (program === 'check' || command === 'test-drive' || command === 'fuzz') {
+if (program !== 'lockstep' || command === 'test-drive' || command === 'fuzz') {
   setImmediate(() => {
     if (process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
   });

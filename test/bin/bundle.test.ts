@@ -75,6 +75,16 @@ test('a specification is checked by a program without the models', () => {
   expect(text).not.toContain('// models/');
 });
 
+test('a history is judged by a program without the TLA+ engine', () => {
+  const events = ['invoke', 'ok'].map((type) => `{:type :${type}, :process 0, :f :read, :value 1}`);
+  const judge = [join(root, 'bin/lockstep.js'), 'judge', '-', '--object', 'register'];
+  expect(spawnSync(process.execPath, judge, { input: events.join('\n') }).status).toBe(12);
+  const cache = join(root, 'node_modules/.cache/lockstep-judge', fingerprint(root, 'judge'));
+  expect(readFileSync(join(cache, 'judge.cjs'), 'latin1')).not.toContain(
+    '// harness/tla/engine.ts',
+  );
+});
+
 test.runIf(isWhole)('code is changed and marked by the program that is one script, too', () => {
   const lockstep = (...args: string[]) => {
     const { stdout } = spawnSync(process.execPath, [join(root, 'bin/lockstep.js'), ...args]);

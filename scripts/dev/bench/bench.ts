@@ -54,7 +54,10 @@ const asked = scriptCommand('bench', 'measure time and memory')
   .option('--no-sequential-tlc', 'run TLC with all cores only, which saves half of the time')
   .option('--jar <file>', 'tla2tools.jar')
   .option('--write', 'put the table into bench/README.md')
-  .option('--porcupine <checkout>', 'compare with Porcupine on its own histories')
+  .option(
+    '--porcupine <checkout>',
+    'compare with Porcupine on its own histories, and on a large one',
+  )
   .option('--megabytes <n>', 'durability: the size of the store', positive, 100)
   .option('--tick <ms>', 'durability: an election timeout is 20 ticks or more', positive, 50)
   .option('--keys <n>', 'growth: the size of the large store', positive, 100_000)
@@ -307,7 +310,7 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
   tla: benchTla,
   consistency: benchConsistency,
   reading: async (selected) => {
-    if (selected('reading')) await benchReading(options.runs);
+    if (selected('reading')) await benchReading(options.runs, options.porcupine);
   },
   store: benchStores,
   durability: benchLargeStore,

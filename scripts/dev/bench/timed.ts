@@ -12,11 +12,15 @@ export interface Timed {
 
 const lookMilliseconds = 20;
 
-/** Runs Node with these arguments. Rejects if it cannot be started. */
 export function timedNode(args: readonly string[], cwd: string): Promise<Timed> {
+  return timed(process.execPath, args, cwd);
+}
+
+/** Rejects if the program cannot be started. */
+export function timed(program: string, args: readonly string[], cwd: string): Promise<Timed> {
   return new Promise((resolve, reject) => {
     const start = performance.now();
-    const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(program, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     let output = '';
     let peakBytes: number | undefined;
     // The kernel tracks the peak, so the last sample before exit is nearly exact.

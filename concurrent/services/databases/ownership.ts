@@ -50,8 +50,11 @@ export class Ownership {
 
   /** Calls `reset`, or rejects if the database looked like somebody's work when the check began. */
   async guard(reset: () => Promise<void>, isDisposable: boolean): Promise<void> {
-    this.#deservesMark ||= isDisposable;
-    if (isDisposable) return reset();
+    if (isDisposable) {
+      await reset();
+      this.#deservesMark = true;
+      return;
+    }
     this.#admission ??= this.#admit();
     await this.#admission;
     await reset();

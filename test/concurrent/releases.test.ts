@@ -66,7 +66,7 @@ describe.runIf(isNightly).each(Object.entries(releases))('the release %s', (comm
   test('passes its async tests', { timeout }, () => {
     const results = join(folder, 'results.json');
     const vitest = join(root, 'node_modules/vitest/vitest.mjs');
-    const args = ['run', '--root', folder, '--dir', 'test/concurrent', '--maxWorkers', '1'];
+    const args = ['run', 'test/concurrent/', '--root', folder, '--maxWorkers', '1'];
     const env = { ...process.env, CI: '1', NIGHTLY: '', UPDATE: '', RESULTS: results };
     const { stderr } = spawnSync(process.execPath, [vitest, ...args], {
       cwd: folder,

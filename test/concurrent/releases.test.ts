@@ -13,15 +13,20 @@ import { root } from '../../scripts/repository.ts';
 import { lockstep } from '../cli/command.ts';
 import { isNightly } from '../effort.ts';
 
+/** It lists source files, and has no verdict. */
+const layout = 'process.test.ts: the entry does not import the TLA+ engine statically';
+
 /** For each release that has `lockstep/concurrent`: the tests whose expectation was corrected since. */
 const releases: Readonly<Record<string, readonly string[]>> = {
   '1a9120b16ede0d2804e1562afff33c408b9b9534': [
     // It was `unknown`. A run now waits for that work.
     'control.test.ts: work on the thread pool',
+    layout,
   ],
   '67767b68bdb9606be264352fcd5868264835e22b': [
     // A crash closes an idle connection, as that of a real process does.
     'hosts.test.ts: a crash stops timers and work, ends calls, and resets and refuses connections',
+    layout,
   ],
   '33524985ff79e74d46678e0733b355d5a1fad394': [
     // These were `unknown`, and `ok` in the release before.

@@ -68,6 +68,7 @@ export function formatOf({ files }: HistorySource, asked: string | undefined): F
   const formats = (filled.length > 0 ? filled : files).map(({ name, start }) => {
     const format = detectFormat(start);
     if (format !== undefined) return format;
+    if (filled.length === 0) throw new CommandError(exitCodes.usage, `${name} is empty`);
     const hint = `Formats: ${formatNames.join(', ')}`;
     throw new CommandError(exitCodes.usage, `${name}:1: unknown history format`, hint);
   });

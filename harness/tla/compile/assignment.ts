@@ -91,7 +91,8 @@ function seeThrough(expr: Expr, context: Context): readonly [Expr, Context] {
  * constant that an INSTANCE substitutes for a variable.
  */
 function valueName(expr: Expr, context: Context): string | undefined {
-  if (context.enabledDepth !== undefined || expr.standsFor !== undefined) return undefined;
+  if (context.enabledDepth !== undefined) return undefined;
+  if (expr.standsFor !== undefined && expr.kind !== 'local') return undefined;
   switch (expr.kind) {
     case 'constant':
       return expr.args.length === 0 && expr.constant.definition === undefined

@@ -4,12 +4,8 @@
  */
 import type { Outcome } from '../impl/protocol.ts';
 import { type Answer, askControl } from './cluster/control.ts';
-import {
-  type ClusterFile,
-  clusterFolder,
-  isClusterProcessAlive,
-  readClusterFile,
-} from './cluster/data-folder.ts';
+import { type ClusterFile, isClusterProcessAlive } from './cluster/data-folder.ts';
+import { clusterToCall } from './cluster/default-folder.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { bracket, command, plain, print, printJson } from './command/output.ts';
@@ -29,7 +25,7 @@ export async function call(
   words: readonly string[],
   { data, at, json }: CallOptions,
 ): Promise<number> {
-  const file = readClusterFile(clusterFolder(word, data));
+  const file = clusterToCall(word, data);
   if (file !== undefined && data !== undefined) await refuseOtherProtocol(word, file, data);
   const question = { words, ...(at === undefined ? {} : { at }) };
   const isThere = file !== undefined && isClusterProcessAlive(file);

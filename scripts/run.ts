@@ -2,6 +2,8 @@
  * `lockstep run`: runs a cluster of a protocol on this machine, one process per node, until Ctrl-C.
  */
 import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { World } from '../harness/simulation/api.ts';
 import type { NodeId } from '../impl/protocol.ts';
 import { diskRefused } from '../impl/runtime/node.ts';
@@ -13,11 +15,12 @@ import {
 import { Cluster, type ClusterOptions } from './cluster/cluster.ts';
 import { serveControl } from './cluster/control.ts';
 import {
-  clusterFolder,
   type FolderUse,
+  nestedClusters,
   takeFolder,
   writeClusterFile,
 } from './cluster/data-folder.ts';
+import { defaultFolder } from './cluster/default-folder.ts';
 import {
   authorityOf,
   type ListenerOptions,
@@ -38,11 +41,12 @@ import { restarter } from './cluster/restart.ts';
 import {
   growsFrom,
   hasFixedSize,
+  mayLoseDisk,
   neverCrashes,
   protocolToRun,
   statusLine,
 } from './cluster/run-scope.ts';
-import { checkStoredNodes } from './cluster/stored-nodes.ts';
+import { checkStoredNodes, hasFolder, storedStarts } from './cluster/stored-nodes.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, plain, print } from './command/output.ts';
@@ -80,35 +84,28 @@ async function runCluster(
   const { data, tick: tickMillis, nodes: servers } = options;
   const address = listenAddressOf(model, options);
   const places = clusterAddressesOf(protocolToRun(model, servers), options);
-  const folder = clusterFolder(model.word, data);
   const use = folderUse(model, options, places);
-  const before = await takeFolder(folder, use);
-  const isNew = !before || !hasListened(folder);
-  const listening = address && { secret: secretIn(folder), origin: options.origin };
-  const protocol = protocolToServe(model, { servers, tickMillis, listening });
-  const lost = checkStoredNodes(folder, model, { ...use, protocol, tickMillis });
-  for (const [node, why] of lost) log(node, `stopped: ${why}; it stays down`);
-  // The listener's clients come and go, and servers may be added. `takeFolder` has compared the nodes with the folder's list.
-  const mayDiffer = model.run?.listen !== undefined || (protocol.options?.growing ?? []).length > 0;
-  const changesNodes = mayDiffer && before?.nodes !== undefined;
+  const prepared = await prepare(model, use, { ...options, isListening: address !== undefined });
+  const { folder, starts, isNew, listening, lost, changesNodes } = prepared;
   const restarts = restarter((node) => cluster.start(node), log);
   const id = randomUUID();
   let isOpen: Promise<boolean> | undefined;
   const control = await serveControl(id, (question) => answerIn(cluster, question, isOpen));
   const note = (pid: number): void => {
     const { nodes, isKept } = use;
-    const starts = [...cluster.starts];
     writeClusterFile(folder, {
       protocol: use.protocol,
       cluster: id,
       port: control.port,
       pid,
-      starts,
+      starts: [...cluster.starts],
       nodes,
       isKept,
     });
   };
-  const { over, onEnd } = supervisor(model, restarts.restart, () => cluster.members.size);
+  const isGone = (node: NodeId): boolean =>
+    !hasFolder(folder, node) && !mayLoseDisk(model, node, places === undefined);
+  const { over, onEnd } = supervisor(model, isGone, restarts.restart, () => cluster.members.size);
   const listeners = { onStart: () => note(process.pid), onEnd, onWarning: log };
   const cluster: Cluster = new Cluster(model, {
     tickMillis,
@@ -117,7 +114,7 @@ async function runCluster(
     listening,
     changesNodes,
     haltsOnBadMessage: false,
-    lost: [...lost.keys()],
+    lost,
     ...listeners,
     ...channel,
   });
@@ -125,7 +122,7 @@ async function runCluster(
   let monitor: Monitor | undefined;
   let listener: Promise<OpenListener> | undefined;
   try {
-    isOpen = opened(cluster, folder, new Map(before?.starts)).then(() => true);
+    isOpen = opened(cluster, folder, starts).then(() => true);
     if (!(await Promise.race([interrupted, over, isOpen]))) return exitCodes.ok;
     print(`${plain(model.name)} is running in ${shortPath(folder)}; Ctrl-C stops it`);
     monitor = startMonitor(cluster, statusPrinter(cluster, data));
@@ -138,10 +135,43 @@ async function runCluster(
     restarts.stop();
     control.close();
     await cluster.end();
-    note(0);
+    if (existsSync(folder)) note(0);
   }
   print('all nodes have stopped');
   return exitCodes.ok;
+}
+
+interface Prepared extends Required<Pick<ClusterOptions, 'listening' | 'lost' | 'changesNodes'>> {
+  readonly folder: string;
+  readonly starts: ReadonlyMap<NodeId, number>;
+  readonly isNew: ListenerOptions['isNew'];
+}
+
+/** Takes the cluster's folder, and prints what is amiss in it. Throws CommandError if no node may start. */
+async function prepare(
+  model: LocatedModel,
+  use: FolderUse,
+  options: RunCommandOptions & { readonly isListening: boolean },
+): Promise<Prepared> {
+  const { data, tick: tickMillis, nodes: servers, origin, isListening } = options;
+  const folder = data === undefined ? await defaultFolder(model.word, use) : resolve(data);
+  const before = await takeFolder(folder, use);
+  const hadSecret = hasListened(folder);
+  const listening = isListening ? { secret: secretIn(folder), origin } : undefined;
+  const protocol = protocolToServe(model, { servers, tickMillis, listening });
+  const starts = before === undefined ? storedStarts(folder, protocol) : new Map(before.starts);
+  const lost = checkStoredNodes(folder, model, { ...use, protocol, tickMillis });
+  for (const [node, why] of lost) log(node, `stopped: ${why}; it stays down`);
+  for (const node of use.here ?? use.nodes)
+    if (starts.has(node) && !lost.has(node) && !hasFolder(folder, node))
+      log(node, 'has run here before, but its folder is missing; it starts with an empty disk');
+  for (const path of nestedClusters(folder))
+    print(plain(`${shortPath(path)} holds another cluster, maybe a later backup; it is not used`));
+  // The listener's clients come and go, and servers may be added. The other nodes have been compared with the folder's list.
+  const mayDiffer = model.run?.listen !== undefined || (protocol.options?.growing ?? []).length > 0;
+  const changesNodes = mayDiffer && (before ? before.nodes !== undefined : starts.size > 0);
+  const isNew = starts.size === 0 || !hadSecret;
+  return { folder, starts, isNew, listening, lost: [...lost.keys()], changesNodes };
 }
 
 function signalled(): Promise<void> {
@@ -157,6 +187,7 @@ function log(node: NodeId, text: string): void {
 /** Decides what happens when a node stops. `over` rejects if the cluster cannot go on. */
 function supervisor(
   model: LocatedModel,
+  isGone: (node: NodeId) => boolean,
   restart: ClusterOptions['onEnd'],
   nodeCount: () => number,
 ): { readonly over: Promise<never>; readonly onEnd: ClusterOptions['onEnd'] } {
@@ -166,7 +197,9 @@ function supervisor(
   const over = new Promise<never>((_, reject) => {
     giveUp = reject;
   });
-  const onEnd = (node: NodeId, why: string): void => {
+  const onEnd = (node: NodeId, cause: string): void => {
+    // A restart would create an empty folder.
+    const why = isGone(node) ? `${diskRefused}: its folder was deleted or moved` : cause;
     const stop = (more: string): void =>
       giveUp(new CommandError(exitCodes.system, `${node} stopped: ${why}; ${more}`));
     if (immortal.includes(node)) return stop(`${model.name} assumes that this node never crashes`);

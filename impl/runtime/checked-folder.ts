@@ -36,8 +36,8 @@ interface CheckedFolderOptions {
   /** The names in it must be durable. */
   readonly folder: Folder;
   readonly log: ChecksumLog;
-  readonly found: Checksums | undefined;
-  /** A completed sync could not be logged, and is not reported. */
+  readonly found: Checksums;
+  /** A completed sync could not be logged, or its file is gone. It is not reported. */
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -55,7 +55,7 @@ export class CheckedFolder {
     for (const name of folder.names()) {
       const file = this.#tracked(name);
       file.entry.isDurable = true;
-      file.sums = found?.files.get(name) ?? [];
+      file.sums = found.files.get(name) ?? [];
     }
   }
 
@@ -155,6 +155,7 @@ export class CheckedFolder {
         file.unsynced = [];
         for (const other of file.syncing) other.ranges = [];
       } else if (this.#files.get(file.name) === file) {
+        this.#folder.checkInPlace(file.name);
         this.#cover(file, [...file.sums, ...sync.ranges]);
         if (file.entry.isDurable) this.#log.set(file.name, file.sums);
       }
@@ -166,6 +167,7 @@ export class CheckedFolder {
       .filter(({ entry }) => !entry.isDurable)
       .map((file) => ({ file, entry: file.entry }));
     return (isOk) => {
+      this.#folder.checkInPlace('/');
       for (const { file, entry } of isOk ? named : []) {
         entry.isDurable = true;
         if (file.entry === entry) this.#log.set(file.name, file.sums);

@@ -1,6 +1,6 @@
 /**
  * The file `checksums` logs which bytes in `files/` are durable, and counts the completed syncs. Each frame replaces the checksums
- * of one file. A torn tail is ignored: nothing depends on a frame before it is synced. A node that syncs no file has no such log.
+ * of one file. A torn tail is ignored: nothing depends on a frame before it is synced.
  */
 import { join } from 'node:path';
 import type { FileName } from '../protocol.ts';
@@ -12,6 +12,7 @@ import {
   uninterrupted,
   writeAll,
 } from './file-calls.ts';
+import { checkInPlace } from './folder-place.ts';
 import { frameAt, frameEnd, frameOf } from './frame.ts';
 import { DataFolderError } from './identity.ts';
 
@@ -68,15 +69,15 @@ export class ChecksumLog {
   /** What was found is written again, because data that was read may not be durable. */
   constructor(
     { folder, calls }: { readonly folder: string; readonly calls: FileCalls },
-    found: Checksums | undefined,
+    found: Checksums,
     onFailure: (error: unknown) => void,
   ) {
     this.#path = join(folder, checksumFileName);
     this.#calls = calls;
     this.#onFailure = onFailure;
-    this.#files = new Map(found?.files);
-    this.#syncs = found?.syncs ?? 0;
-    if (found !== undefined) this.#compact();
+    this.#files = new Map(found.files);
+    this.#syncs = found.syncs;
+    this.#compact();
   }
 
   /** The number of syncs that are durably counted. */
@@ -111,7 +112,10 @@ export class ChecksumLog {
     if (this.#isSyncing || this.#isClosed || this.#waiting.length === 0) return;
     const batch = this.#waiting.splice(0);
     try {
-      if (this.#end >= this.#compactAt) this.#compact();
+      if (this.#end >= this.#compactAt) {
+        this.#checkInPlace();
+        this.#compact();
+      }
       this.#append(this.#syncs + batch.length);
     } catch (error) {
       return this.#onFailure(error);
@@ -121,14 +125,22 @@ export class ChecksumLog {
       this.#isSyncing = false;
       if (this.#isClosed) return this.#closeFile();
       if (error) return this.#onFailure(error);
+      try {
+        this.#checkInPlace();
+      } catch (displaced) {
+        return this.#onFailure(displaced);
+      }
       this.#syncs += batch.length;
       for (const onDurable of batch) onDurable();
       this.#flush();
     });
   }
 
+  #checkInPlace(): void {
+    checkInPlace(this.#calls, this.#file as number, this.#path);
+  }
+
   #append(entry: Entry): void {
-    if (this.#file === undefined) this.#compact();
     const frame = frameOfEntry(entry);
     writeAll(this.#calls, this.#file as number, frame, this.#end);
     this.#end += frame.length;

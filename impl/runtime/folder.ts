@@ -18,6 +18,7 @@ import {
   uninterrupted,
   writeAll,
 } from './file-calls.ts';
+import { checkInPlace } from './folder-place.ts';
 
 export type Change = Exclude<StorageEffect, { readonly kind: 'sync' | 'halt' }>;
 
@@ -98,6 +99,12 @@ export class Folder {
       this.#closeIfDone(open);
       onEnd(failure === 'ok' ? outcomeOf(error) : failure);
     });
+  }
+
+  /** Throws DisplacedError if another program has deleted or replaced the file, or the directory for `/`. */
+  checkInPlace(name: FileName): void {
+    if (name === '/') checkInPlace(this.#calls, this.#names.file, this.#path);
+    else checkInPlace(this.#calls, this.#fileOf(name).file, this.#pathOf(name));
   }
 
   /** Syncs in progress still complete. */

@@ -2,7 +2,7 @@
  * The handshake between two nodes. Ports are reused, so the greeting names the cluster and both ends. The welcome says
  * when the node started listening: on the clock that the processes of one machine share, and as an age for other
  * machines. Both carry the sender's credentials, which admission.ts checks. If the options differ, a node sends the welcome, so
- * that both ends can name them, and closes. For any other cause it sends a refusal instead.
+ * that both ends can name them, and closes. For any other cause it sends a refusal instead, which has its credentials too.
  */
 import type { NodeId } from '../protocol.ts';
 import { fromBytes, toBytes } from './cbor.ts';
@@ -59,23 +59,34 @@ function credentialsIn(fields: Fields): Credentials {
   };
 }
 
-export type RefusalCause = 'unlisted' | 'options' | 'new disk' | 'older copy';
+export type RefusalCause = 'unlisted' | 'options' | 'new disk' | 'older copy' | 'second copy';
+
+/** Versions up to 0.3.0 send only the cause. */
+export interface Refusal extends Credentials {
+  readonly cause: RefusalCause;
+  /** Where the refused node's folder was when the sender last heard from it. */
+  readonly place?: string | undefined;
+}
 
 /** Older versions stop at any `Refusal`, and dial again after an unknown type. */
 const refusalTypes: ReadonlyMap<RefusalCause, string> = new Map([
   ['new disk', 'Refusal'],
   ['older copy', 'OlderCopy'],
   ['unlisted', 'Unlisted'],
+  ['second copy', 'SecondCopy'],
 ]);
 
-export function refusal(cause: Exclude<RefusalCause, 'options'>): Buffer {
-  return frameOf(toBytes({ type: refusalTypes.get(cause) }));
+export function refusal({ cause, place, ...credentials }: Refusal): Buffer {
+  return frameOf(toBytes({ type: refusalTypes.get(cause), place, ...fieldsOf(credentials) }));
 }
 
-/** Undefined for any other message. Throws WireError. */
-export function refusalIn(bytes: Uint8Array): RefusalCause | undefined {
-  const said = fromBytes(bytes) as { readonly type?: unknown } | null;
-  return [...refusalTypes].find(([, type]) => type === said?.type)?.[0];
+/** Undefined for any other message. Throws if it is malformed. */
+export function refusalIn(bytes: Uint8Array): Refusal | undefined {
+  const said = fromBytes(bytes) as Partial<Record<keyof Refusal | 'type', unknown>> | null;
+  const cause = [...refusalTypes].find(([, type]) => type === said?.type)?.[0];
+  if (said === null || cause === undefined) return undefined;
+  const place = typeof said.place === 'string' ? said.place : undefined;
+  return { cause, place, ...credentialsIn(said) };
 }
 
 /** Announces the sender's number of durable writes. It is a bare number, which no message is. */

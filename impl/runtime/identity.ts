@@ -2,7 +2,7 @@
  * The file `node.json` says whose folder this is: the format version, the protocol, the node, the other nodes and the fixed
  * options. It also gives the folder a random disk ID and remembers the IDs of the peers, so that a peer that comes back with an
  * empty disk is recognised. Every start adds to its timeline.
- * A folder without the file is new, or was written before the file existed; the other files have the same format in both cases.
+ * A folder without the file is new, or was written before the file existed.
  */
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
@@ -26,7 +26,11 @@ export interface Owner {
 }
 
 export interface Identity extends Owner {
+  /** The format in which the folder was found. It is always written in the present one. */
+  readonly format: number;
   readonly disk: string;
+  /** The nodes of the cluster when the folder was created, or converted from format 1. */
+  readonly firstNodes: readonly NodeId[];
   /** The disk ID that each peer had when it was first seen. */
   readonly peerDisks: ReadonlyMap<NodeId, string>;
   /** The last start has the number of writes with which it began. Versions up to 0.2.0 recorded none. */
@@ -35,16 +39,21 @@ export interface Identity extends Owner {
   readonly compacted: number;
 }
 
-const format = 1;
-const fileName = 'node.json';
+/**
+ * Raise this whenever the last release would misread a new folder, also for a protocol's new record.
+ * Format 2 always has `checksums` and `peers`, and keeps out the versions that leave them stale.
+ */
+const format = 2;
+export const identityFileName = 'node.json';
 
 export function newIdentity(owner: Owner): Identity {
-  return { ...owner, disk: randomUUID(), peerDisks: new Map(), timeline: [], compacted: 0 };
+  const blank = { peerDisks: new Map(), timeline: [], compacted: 0 };
+  return { format, ...owner, disk: randomUUID(), firstNodes: owner.nodes, ...blank };
 }
 
 /** Undefined if the folder has none. Throws DataFolderError for a damaged file or an unknown format. */
 export function readIdentity(folder: string, calls: FileCalls): Identity | undefined {
-  const path = join(folder, fileName);
+  const path = join(folder, identityFileName);
   const bytes = readIfThere(calls, path);
   if (bytes === undefined) return undefined;
   const {
@@ -54,28 +63,30 @@ export function readIdentity(folder: string, calls: FileCalls): Identity | undef
     nodes,
     options = {},
     disk,
+    firstNodes = nodes,
     peerDisks,
     timeline = [],
     compacted = 0,
   } = fieldsOf(bytes.toString());
-  if (typeof found === 'number' && found !== format)
+  if (typeof found === 'number' && found > format)
     throw new DataFolderError(
-      `${folder} has data format ${found}, and this version of Lockstep reads only format ${format}`,
+      `${folder} has data format ${found}, and this version of Lockstep reads only formats up to ${format}`,
     );
   const peers = Object.entries(peerDisks ?? {});
   const isWellFormed =
-    found === format &&
+    (found === 1 || found === format) &&
     Array.isArray(nodes) &&
+    Array.isArray(firstNodes) &&
     isFixedOptions(options) &&
     isTimeline(timeline) &&
     Number.isSafeInteger(compacted) &&
     [protocol, node, disk, ...nodes, ...peers.flat()].every((each) => typeof each === 'string');
   if (!isWellFormed) throw new DataFolderError(`${path} is damaged`);
-  const owner = { protocol, node, nodes, options };
-  return { ...owner, disk, peerDisks: new Map(peers), timeline, compacted } as Identity;
+  const fields = { format: found, protocol, node, nodes, options, disk, firstNodes };
+  return { ...fields, peerDisks: new Map(peers), timeline, compacted } as Identity;
 }
 
-function fieldsOf(text: string): Partial<Record<keyof Identity | 'format', unknown>> {
+function fieldsOf(text: string): Partial<Record<keyof Identity, unknown>> {
   try {
     return JSON.parse(text) ?? {};
   } catch {
@@ -85,8 +96,8 @@ function fieldsOf(text: string): Partial<Record<keyof Identity | 'format', unkno
 
 /** Atomic and durable. */
 export function writeIdentity(folder: string, calls: FileCalls, identity: Identity): void {
-  const path = join(folder, fileName);
-  const fields = { format, ...identity, peerDisks: Object.fromEntries(identity.peerDisks) };
+  const path = join(folder, identityFileName);
+  const fields = { ...identity, format, peerDisks: Object.fromEntries(identity.peerDisks) };
   replaceDurably(calls, path, Buffer.from(`${JSON.stringify(fields, undefined, 2)}\n`));
 }
 

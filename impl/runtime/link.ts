@@ -13,7 +13,7 @@ import {
   greet,
   now,
   progress,
-  type RefusalCause,
+  type Refusal,
   refusalIn,
   type Welcome,
   welcomeIn,
@@ -41,7 +41,7 @@ function isSame(one: Place | undefined, other: Place | undefined): boolean {
 export interface LinkOptions {
   /** Whether the other end may be sent to. Default: yes. */
   readonly admits?: (credentials: Credentials) => boolean;
-  readonly onRefused?: (cause: RefusalCause) => void;
+  readonly onRefused?: (refusal: Refusal) => void;
   /** This node's number of durable writes. The peer learns it before any message that may depend on them. */
   readonly writes?: () => number;
   /** The other end has another secret. Called once, and again only after a connection has succeeded. */
@@ -139,8 +139,8 @@ export class Link {
     socket.on('data', (piece) => {
       try {
         for (const content of reader.read(piece)) {
-          const cause = refusalIn(content);
-          if (cause !== undefined) this.#options.onRefused?.(cause);
+          const refusal = refusalIn(content);
+          if (refusal !== undefined) this.#options.onRefused?.(refusal);
           this.#welcomed(welcomeIn(content, greeted));
         }
       } catch {

@@ -13,7 +13,7 @@ import {
   type Greeting,
   greetingIn,
   now,
-  type RefusalCause,
+  type Refusal,
   refusal,
   welcome,
 } from './greeting.ts';
@@ -32,8 +32,10 @@ export interface ListenerOptions {
   readonly hearsDatagrams?: boolean;
   readonly credentials?: Credentials;
   /** Why this peer may not connect. Default: all may. */
-  readonly refusalOf?: (greeting: Greeting) => RefusalCause | undefined;
-  /** An admitted peer has announced its number of durable writes. */
+  readonly refusalOf?: (greeting: Greeting) => Refusal | undefined;
+  /** A peer was admitted. Returns what to call when its connection has closed. */
+  readonly onAdmitted?: (greeting: Greeting) => (() => void) | undefined;
+  /** An admitted peer has announced its number of durable writes. If this throws, the connection closes. */
   readonly onProgress?: (greeting: Greeting, writes: number) => void;
   /** For the handshake, and again for the greeting. */
   readonly timeoutMillis?: number;
@@ -101,7 +103,7 @@ function portOf(server: Server): number {
 }
 
 function hear(socket: Socket, options: ListenerOptions, answer: () => Buffer): void {
-  const { self, cluster, onMessage, refusalOf, onProgress } = options;
+  const { self, cluster, onMessage, refusalOf, onAdmitted, onProgress, credentials } = options;
   const reader = new FrameReader();
   let isGreeted = false;
   let admitted: Greeting | undefined;
@@ -111,9 +113,11 @@ function hear(socket: Socket, options: ListenerOptions, answer: () => Buffer): v
     isGreeted = true;
     const greeting = greetingIn(content, { cluster, dest: self });
     if (greeting === undefined) throw new WireError('not a node of this cluster');
-    const cause = refusalOf?.(greeting);
-    if (cause !== undefined)
-      return void socket.end(cause === 'options' ? answer() : refusal(cause));
+    const refused = refusalOf?.(greeting);
+    if (refused?.cause === 'options') return void socket.end(answer());
+    if (refused !== undefined) return void socket.end(refusal({ ...refused, ...credentials }));
+    const onClose = onAdmitted?.(greeting);
+    if (onClose !== undefined) socket.on('close', onClose);
     clearTimeout(timer);
     socket.write(answer());
     return greeting;

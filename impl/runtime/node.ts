@@ -9,6 +9,7 @@ import { undeclaredTime } from '../protocol.ts';
 import { RealClock } from './clock.ts';
 import { systemCalls, wordsOf } from './file-calls.ts';
 import { type FixedOptions, fixedOptionsOf, optionChanges } from './fixed-options.ts';
+import { DisplacedError, dataLost } from './folder-place.ts';
 import { now } from './greeting.ts';
 import { type Input, Journal } from './journal.ts';
 import type { Place } from './link.ts';
@@ -16,7 +17,7 @@ import { type Listener, listen } from './listener.ts';
 import type { Configuration } from './node-options.ts';
 import { Peers } from './peers.ts';
 import type { Compaction } from './record-file.ts';
-import { dataLost, openStorage, type Storage } from './storage.ts';
+import { openStorage, type Storage } from './storage.ts';
 import { withWrites } from './timeline.ts';
 import { realTimers, type Timers } from './timers.ts';
 
@@ -57,7 +58,7 @@ export async function openNode(options: NodeOptions): Promise<RealNode> {
     compaction: compactionOf(options),
     repairsFiles: protocol.program(self).repairsFiles === true,
     onWarning: (text) => warn(options, text),
-    onFailure: (error) => node && internals.get(node)?.halt(`sync: ${wordsOf(error)}`),
+    onFailure: (error) => node && internals.get(node)?.halt(reasonOf('sync', error)),
   });
   // A welcome may arrive after later announcements of the same start, so it must not claim fewer writes than any of them.
   const timeline = withWrites(storage.timeline, Number.MAX_SAFE_INTEGER);
@@ -78,6 +79,7 @@ export async function openNode(options: NodeOptions): Promise<RealNode> {
       hearsDatagrams: options.isDatagram !== undefined,
       onMessage: (message) => node?.receive(message),
       refusalOf: (greeting) => admission()?.refusalOf(greeting.source, greeting),
+      onAdmitted: (greeting) => admission()?.noteConnection(greeting),
       onProgress: (greeting, writes) => admission()?.noteWrites(greeting, writes),
     });
     node = new RealNode(options, storage, listener, compared);
@@ -89,12 +91,19 @@ export async function openNode(options: NodeOptions): Promise<RealNode> {
   }
 }
 
+function reasonOf(effect: Effect['kind'], error: unknown): string {
+  return error instanceof DisplacedError ? error.message : `${effect}: ${wordsOf(error)}`;
+}
+
 function warn({ self, onWarning }: NodeOptions, text: string): void {
   if (onWarning === undefined) process.emitWarning(`${self}: ${text}`, 'LockstepWarning');
   else onWarning(text);
 }
 
-/** The reason of a halt begins with this if a peer knows the node with another disk, or a later state of it. A restart does not help then. */
+/**
+ * The reason of a halt begins with this if the node's folder is gone, or a peer knows another disk
+ * or a later state of it. A restart does not help then.
+ */
 export const diskRefused: typeof dataLost = dataLost;
 
 /** The reason of a halt begins with this if the program has a bug and threw. */
@@ -284,7 +293,7 @@ export class RealNode {
         else this.#carryOut(effect);
         if (this.#isUp) this.#journal?.done(copies);
       } catch (error) {
-        this.#halt(`${effect.kind}: ${wordsOf(error)}`);
+        this.#halt(reasonOf(effect.kind, error));
       }
       if (!this.#isUp) return step !== undefined;
     }

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import type { NodeId } from '../protocol.ts';
-import { type FileCalls, openOrMake, readIfThere, writeAll } from './file-calls.ts';
+import { type FileCalls, openOrMake, readIfThere, uninterrupted, writeAll } from './file-calls.ts';
 import { frameAt, frameOf } from './frame.ts';
 import { hasReached, type Position, type Timeline } from './timeline.ts';
 
@@ -18,17 +18,22 @@ interface Content {
 }
 
 export class PeerPositions {
+  /** False if the file was missing, empty or torn. */
+  readonly isIntact: boolean;
   readonly #path: string;
   readonly #calls: FileCalls;
   readonly #seen: Map<NodeId, Seen>;
+  readonly #checkFolder: () => void;
   #refusedBy: NodeId | undefined;
 
-  /** It only reads the folder. */
-  constructor(folder: string, calls: FileCalls) {
+  /** It only reads the folder. Later writes are skipped if `checkFolder` throws. */
+  constructor(folder: string, calls: FileCalls, checkFolder: () => void = () => {}) {
+    this.#checkFolder = checkFolder;
     this.#path = join(folder, peerFileName);
     this.#calls = calls;
     const bytes = frameAt(readIfThere(calls, this.#path) ?? Buffer.alloc(0), 0);
     const content: Content = typeof bytes === 'string' ? { seen: [] } : JSON.parse(`${bytes}`);
+    this.isIntact = typeof bytes !== 'string';
     this.#seen = new Map(content.seen);
     this.#refusedBy = content.refusedBy;
   }
@@ -38,10 +43,22 @@ export class PeerPositions {
     return this.#refusedBy;
   }
 
-  /** Whether the peer has announced a position of this disk that the timeline lacks. */
-  hasGoneBack(peer: NodeId, disk: string | undefined, timeline: Timeline): boolean {
+  get isBlank(): boolean {
+    return this.#seen.size === 0 && this.#refusedBy === undefined;
+  }
+
+  /** The place of the peer's folder at its latest position. */
+  placeOf(peer: NodeId): string | undefined {
+    return this.#seen.get(peer)?.place;
+  }
+
+  /**
+   * Whether the peer has announced a position of this disk that the timeline lacks. A peer of an
+   * older version sends no timeline, or no disk either, and so lacks every position.
+   */
+  hasGoneBack(peer: NodeId, disk: string | undefined, timeline: Timeline = []): boolean {
     const seen = this.#seen.get(peer);
-    return seen !== undefined && seen.disk === disk && !hasReached(timeline, seen);
+    return seen !== undefined && seen.disk === (disk ?? seen.disk) && !hasReached(timeline, seen);
   }
 
   /** An earlier position, which an old connection may still deliver, is ignored. */
@@ -62,17 +79,23 @@ export class PeerPositions {
     this.#write({ isSynced: true });
   }
 
-  /** Never throws: the positions in memory still hold, and the next change writes them all. */
-  #write({ isSynced }: { readonly isSynced: boolean }): void {
+  /** Writes the file, or throws. Its name is durable only after `syncFolder`. */
+  save({ isSynced }: { readonly isSynced: boolean }): void {
     const content: Content = { seen: [...this.#seen], refusedBy: this.#refusedBy };
+    this.#checkFolder();
+    const file = this.#calls.openSync(this.#path, openOrMake);
     try {
-      const file = this.#calls.openSync(this.#path, openOrMake);
-      try {
-        writeAll(this.#calls, file, frameOf(Buffer.from(JSON.stringify(content))), 0);
-        if (isSynced) this.#calls.fsyncSync(file);
-      } finally {
-        this.#calls.closeSync(file);
-      }
+      writeAll(this.#calls, file, frameOf(Buffer.from(JSON.stringify(content))), 0);
+      if (isSynced) uninterrupted(() => this.#calls.fsyncSync(file));
+    } finally {
+      this.#calls.closeSync(file);
+    }
+  }
+
+  /** Never throws: the positions in memory still hold, and the next change writes them all. */
+  #write(options: { readonly isSynced: boolean }): void {
+    try {
+      this.save(options);
     } catch {}
   }
 }

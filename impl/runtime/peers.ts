@@ -5,11 +5,14 @@ import { toBytes } from './cbor.ts';
 import type { Datagrams } from './datagram.ts';
 import { wordsOf } from './file-calls.ts';
 import type { FixedOptions } from './fixed-options.ts';
+import { seeBackups } from './folder-entries.ts';
+import { dataLost } from './folder-place.ts';
 import { frameOf } from './frame.ts';
-import type { RefusalCause } from './greeting.ts';
+import type { Refusal } from './greeting.ts';
 import { Link, type Place } from './link.ts';
 import type { Configuration } from './node-options.ts';
-import { dataLost, olderCopy, type Storage } from './storage.ts';
+import { isAtFault } from './refusal-rule.ts';
+import { olderCopy, type Storage } from './storage.ts';
 
 interface PeersOptions extends Configuration {
   readonly fixed: FixedOptions;
@@ -115,21 +118,32 @@ export class Peers {
     return new Link(greeting, onLost, secret, {
       writes: storage.writes,
       admits: (credentials) => this.admission.refusalOf(dest, credentials) === undefined,
-      onRefused: (cause) => this.#refusedBy(dest, cause),
+      onRefused: (refusal) => this.#refusedBy(dest, refusal),
       onWrongSecret: () =>
         onWarning(`${dest} refuses the secret: the two nodes have different secrets`),
     });
   }
 
-  #refusedBy(peer: NodeId, cause: RefusalCause): void {
+  #refusedBy(peer: NodeId, refusal: Refusal): void {
     const { folder, storage, onHalt } = this.#options;
+    const { cause, place, timeline } = refusal;
     if (cause === 'unlisted')
       this.#warnOnce(`${peer} refuses this node, which is not in its list of nodes`);
-    if (cause === 'new disk')
+    if (cause === 'second copy')
+      this.#warnOnce(`${peer} refuses this node, which is already connected from another folder`);
+    if (cause !== 'new disk' && cause !== 'older copy') return;
+    const isMutual = this.admission.refusesFolder(peer, refusal);
+    if (!isAtFault(storage, { peer, cause, place, timeline, isMutual }))
+      this.#warnOnce(
+        `${peer} refuses this node, because it has run with another copy of it. One of their folders is wrong; ${seeBackups}`,
+      );
+    else if (cause === 'new disk')
       onHalt(`${dataLost}: ${peer} knows it with another data folder than ${folder}`);
-    if (cause !== 'older copy') return;
-    storage.peers.recordRefusal(peer);
-    onHalt(olderCopy(folder, peer));
+    else {
+      // The word of a peer that this node refuses too does not outlast a restart.
+      if (!isMutual) storage.peers.recordRefusal(peer);
+      onHalt(olderCopy(folder, peer));
+    }
   }
 
   #warnOnce(text: string): void {

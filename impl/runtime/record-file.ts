@@ -18,6 +18,7 @@ import {
   writeAll,
   writeDurably,
 } from './file-calls.ts';
+import { checkInPlace } from './folder-place.ts';
 import { frameOf } from './frame.ts';
 import { DataFolderError } from './identity.ts';
 import {
@@ -44,7 +45,7 @@ export interface RecordFile {
   readonly records: readonly unknown[];
   /** The number of records in the file now. */
   count(): number;
-  /** Throws the system's error; then the record may be durable or not, and nothing can be appended any more. */
+  /** Throws DisplacedError or the system's error; then the record may be durable or not, and nothing can be appended any more. */
   append(record: unknown): void;
   close(): void;
 }
@@ -227,6 +228,7 @@ class RecordWriter {
     const file = this.#opened();
     writeAll(calls, file, frame, at);
     uninterrupted(() => calls.fsyncSync(file));
+    checkInPlace(calls, file, this.#path);
   }
 
   #nowHolds(count: number, end: number): void {

@@ -1,20 +1,16 @@
 /** A node's folder while the node runs: locked, checked against its identity before any write, with its records and files open. */
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { NodeId } from '../protocol.ts';
 import { checksumsOf, damageOf } from './byte-ranges.ts';
 import { CheckedFolder } from './checked-folder.ts';
-import {
-  acceptsLoss,
-  ChecksumLog,
-  type Checksums,
-  checksumFileName,
-  readChecksums,
-} from './checksum-log.ts';
+import { acceptsLoss, ChecksumLog, type Checksums, readChecksums } from './checksum-log.ts';
 import { type FileCalls, readIfThere, syncFolder } from './file-calls.ts';
 import { type FixedOptions, optionsToRecord } from './fixed-options.ts';
 import { entryOf, Folder } from './folder.ts';
+import { checkEntries, isOutdated, seeBackups } from './folder-entries.ts';
 import { lockFolder } from './folder-lock.ts';
+import { dataLost, placeOf, watchFolder } from './folder-place.ts';
 import {
   DataFolderError,
   haveSameNodes,
@@ -25,16 +21,14 @@ import {
   writeIdentity,
 } from './identity.ts';
 import { PeerPositions, peerFileName } from './peer-positions.ts';
-import { readRecordCount, wasOpenedByOlderVersion } from './record-count.ts';
+import { readRecordCount } from './record-count.ts';
 import { type Compaction, openRecords, type RecordFile } from './record-file.ts';
 import { intactFrames } from './record-frames.ts';
 import { type Timeline, withNewStart, withWrites } from './timeline.ts';
 
-export const dataLost = 'this node has lost its data';
-
 /** Why a node whose folder has gone back in time must not run. */
 export function olderCopy(folder: string, peer: NodeId): string {
-  return `${dataLost}: ${folder} is an older copy of the folder that ${peer} knows; see "Backup and restore" in docs/running.md`;
+  return `${dataLost}: ${folder} is an older copy of the folder that ${peer} knows; ${seeBackups}`;
 }
 
 export interface StorageOptions {
@@ -49,7 +43,7 @@ export interface StorageOptions {
   /** See `Program.repairsFiles`. */
   readonly repairsFiles: boolean;
   readonly onWarning: (text: string) => void;
-  /** The checksums of a completed sync could not be written. The storage must be closed. */
+  /** The checksums of a completed sync could not be written, or its file is gone. The storage must be closed. */
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -59,12 +53,15 @@ export interface Storage {
   readonly peers: PeerPositions;
   /** The ID of this folder. */
   readonly disk: string;
+  readonly firstNodes: Identity['firstNodes'];
   /** As of this start. */
   readonly timeline: Timeline;
   /** The number of durable records and syncs in the folder's whole life. No crash lowers it. */
   writes(): number;
-  /** False if the peer had another disk before. The first ID of a peer is made durable; throws if that fails. */
-  recognises(peer: NodeId, disk: string): boolean;
+  /** The disk that the peer had when it was first seen. */
+  diskOf(peer: NodeId): string | undefined;
+  /** Makes the first disk of a peer durable, or throws. */
+  recordDisk(peer: NodeId, disk: string): void;
   close(): void;
 }
 
@@ -90,16 +87,22 @@ function openLocked(
   options: StorageOptions,
   onClose: (closer: () => void) => void,
 ): Omit<Storage, 'close'> {
-  const { folder, calls, owner, compaction, onWarning, onFailure } = options;
-  const found = readIdentity(folder, calls);
+  const { calls, owner, compaction, onWarning, onFailure } = options;
+  // The working directory may change while the node runs.
+  const folder = resolve(options.folder);
+  const found = readIdentity(options.folder, calls);
   if (found !== undefined) refuseMismatch(found, options);
-  if (wasOpenedByOlderVersion(folder, calls)) renewOutdated(options);
-  const peers = new PeerPositions(folder, calls);
+  checkEntries(found, options);
+  if (isOutdated(folder, calls, found)) renewOutdated(options);
+  const checkFolder = watchFolder(folder);
+  const peers = new PeerPositions(folder, calls, checkFolder);
   // The peer that knows may be down now, and the others would admit the node.
-  if (peers.refusedBy !== undefined) throw new DataFolderError(olderCopy(folder, peers.refusedBy));
-  const sums = verifiedChecksums(options);
+  if (peers.refusedBy !== undefined)
+    throw new DataFolderError(olderCopy(options.folder, peers.refusedBy));
+  const verified = verifiedChecksums(options);
   let identity = found ?? newIdentity(owner);
   const update = (change: Partial<Identity>): void => {
+    checkFolder();
     writeIdentity(folder, calls, { ...identity, ...change });
     identity = { ...identity, ...change };
   };
@@ -111,27 +114,29 @@ function openLocked(
   onClose(records.close);
   const path = join(folder, 'files');
   mkdirSync(path, { recursive: true });
+  if (!peers.isIntact) peers.save({ isSynced: true });
+  const sums = verified ?? { syncs: 0, files: presentChecksums(path, calls) };
   for (const each of [path, folder, dirname(folder)]) syncFolder(calls, each);
   const plain = new Folder(path, calls);
   onClose(() => plain.close());
-  const log = new ChecksumLog(options, sums, onFailure);
+  const log = new ChecksumLog({ folder, calls }, sums, onFailure);
   onClose(() => log.close());
   const files = new CheckedFolder({ folder: plain, log, found: sums, onFailure });
   onClose(() => files.close());
   const writes = (): number => identity.compacted + records.count() + log.syncs;
-  // The identity is written last: where it exists, the records and the files must exist too.
+  // The identity is written last: where it exists, all other entries must exist too.
   update({
     ...owner,
     options: optionsToRecord(found?.options, owner.options),
-    timeline: withNewStart(identity.timeline, writes()),
+    timeline: withNewStart(identity.timeline, writes(), placeOf(folder)),
   });
-  const recognises = (peer: NodeId, disk: string): boolean => {
+  const recordDisk = (peer: NodeId, disk: string): void => {
     const { peerDisks } = identity;
     if (!peerDisks.has(peer)) update({ peerDisks: new Map(peerDisks).set(peer, disk) });
-    return identity.peerDisks.get(peer) === disk;
   };
-  const { disk, timeline } = identity;
-  return { records, files, peers, disk, timeline, writes, recognises };
+  const diskOf = (peer: NodeId): string | undefined => identity.peerDisks.get(peer);
+  const { disk, firstNodes, timeline } = identity;
+  return { records, files, peers, disk, firstNodes, timeline, writes, diskOf, recordDisk };
 }
 
 /** An older version has not kept these files up to date, and its peers may not have either. */
@@ -139,9 +144,7 @@ function renewOutdated({ folder, calls, onFailure }: StorageOptions): void {
   // A peer that was down meanwhile still knows this count.
   const syncs = readChecksums(folder, calls)?.syncs ?? 0;
   const files = presentChecksums(join(folder, 'files'), calls);
-  if (syncs + files.size > 0)
-    new ChecksumLog({ folder, calls }, { syncs, files }, onFailure).close();
-  else rmSync(join(folder, checksumFileName), { force: true });
+  new ChecksumLog({ folder, calls }, { syncs, files }, onFailure).close();
   rmSync(join(folder, peerFileName), { force: true });
   syncFolder(calls, folder);
 }
@@ -215,6 +218,4 @@ function refuseMismatch(found: Identity, options: StorageOptions): void {
     refuse(`belongs to a cluster of ${found.nodes.join(', ')}, not of ${owner.nodes.join(', ')}`);
   const changes = optionChanges?.(found.options ?? {});
   if (changes !== undefined) refuse(`was written with ${changes}`);
-  for (const name of ['records', 'files'])
-    if (!existsSync(join(folder, name))) refuse(`is damaged: "${name}" is missing`);
 }

@@ -11,6 +11,8 @@ export interface Position {
   readonly id: string;
   /** The records and syncs of the folder's whole life. */
   readonly writes: number;
+  /** Where the folder was at that start (folder-place.ts). Versions up to 0.3.0 recorded none. */
+  readonly place?: string | undefined;
 }
 
 /** The last position of each recent start, oldest first. */
@@ -24,9 +26,9 @@ export function withWrites(timeline: Timeline, writes: number): Timeline {
   return last === undefined ? timeline : timeline.with(-1, { ...last, writes });
 }
 
-export function withNewStart(timeline: Timeline, writes: number): Timeline {
+export function withNewStart(timeline: Timeline, writes: number, place?: string): Timeline {
   const start = (timeline.at(-1)?.start ?? 0) + 1;
-  const next = { start, id: randomBytes(8).toString('hex'), writes };
+  const next = { start, id: randomBytes(8).toString('hex'), writes, place };
   return [...withWrites(timeline, writes), next].slice(-startsMax);
 }
 
@@ -34,6 +36,12 @@ export function withNewStart(timeline: Timeline, writes: number): Timeline {
 export function hasReached(timeline: Timeline, { start, id, writes }: Position): boolean {
   const own = timeline.find((each) => each.start >= start);
   return own !== undefined && own.writes >= writes && (own.start > start || own.id === id);
+}
+
+/** Whether the folder was copied or moved just before its last start. */
+export function isNewCopy(timeline: Timeline): boolean {
+  const before = timeline.at(-2)?.place;
+  return before !== undefined && before !== timeline.at(-1)?.place;
 }
 
 export function isTimeline(value: unknown): value is Timeline {

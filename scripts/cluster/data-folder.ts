@@ -1,16 +1,19 @@
 /**
- * The folder of a cluster: its nodes' disks, and a file that says how to reach it. Without --data
- * the folder is under out/, and each run starts empty unless the cluster spans several machines.
+ * The folder of a cluster: its nodes' disks, and a file that says how to reach it. A run deletes
+ * the disks only if that file marks them as temporary.
  */
-import { chmodSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import type { NodeId } from '../../impl/protocol.ts';
 import { haveSameNodes } from '../../impl/runtime/identity.ts';
 import { CommandError } from '../command/command-error.ts';
+import { type Evidence, fileStarting, isEmpty } from '../command/evidence.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import { fileNameOf, readJson } from '../replay/failure-file.ts';
-import { outFolder, shortPath } from '../repository.ts';
+import { removeOwned, writeOwned } from '../command/owned-path.ts';
+import { readJson } from '../replay/failure-file.ts';
+import { shortPath } from '../repository.ts';
 import { askControl } from './control.ts';
+import { secretFile } from './listen-scope.ts';
 
 export interface ClusterFile {
   /** The name of the model. */
@@ -28,17 +31,14 @@ export interface ClusterFile {
   readonly isKept?: boolean;
 }
 
-export function clusterFolder(word: string, data: string | undefined): string {
-  return data === undefined ? join(outFolder('run'), fileNameOf(word)) : resolve(data);
-}
-
-const fileOf = (folder: string): string => join(folder, 'cluster.json');
+const fileName = 'cluster.json';
+const fileOf = (folder: string): string => join(folder, fileName);
 
 /** Undefined if the file does not exist. Throws CommandError if it is malformed. */
 export function readClusterFile(folder: string): ClusterFile | undefined {
   const path = fileOf(folder);
   if (!existsSync(path)) return undefined;
-  const data = readJson(path) as Partial<ClusterFile> | null;
+  const data = (isEmpty(path) ? null : readJson(path)) as Partial<ClusterFile> | null;
   const isOurs =
     typeof data?.cluster === 'string' &&
     typeof data.port === 'number' &&
@@ -49,15 +49,17 @@ export function readClusterFile(folder: string): ClusterFile | undefined {
     data.starts.every(Array.isArray) &&
     Array.isArray(data.nodes ?? []);
   if (isOurs) return data as ClusterFile;
-  throw new CommandError(exitCodes.usage, `${shortPath(path)} is not a cluster file`);
+  throw new CommandError(
+    exitCodes.usage,
+    `${shortPath(path)} is not a cluster file`,
+    'If it is damaged, delete it. The disks are kept without it.',
+  );
 }
 
-/** Writes the file atomically. */
 export function writeClusterFile(folder: string, file: ClusterFile): void {
-  const path = fileOf(folder);
-  writeFileSync(`${path}.new`, `${JSON.stringify(file)}\n`, { mode: 0o600 });
-  chmodSync(`${path}.new`, 0o600);
-  renameSync(`${path}.new`, path);
+  const evidence = fileStarting('a cluster file', /"cluster"\s*:/);
+  const options = { isDurable: true, mode: 0o600 };
+  writeOwned(fileOf(folder), `${JSON.stringify(file)}\n`, evidence, options);
 }
 
 /**
@@ -87,25 +89,46 @@ export interface FolderUse {
   readonly isKept: boolean;
 }
 
-/**
- * Prepares the folder for a run, and returns the file of the run that it continues. Only the disks of a run that did not keep them
- * are deleted. Throws CommandError if a cluster runs in the folder, or if the folder belongs to another cluster.
- */
-export async function takeFolder(folder: string, use: FolderUse): Promise<ClusterFile | undefined> {
-  const before = readClusterFile(folder);
-  if (before !== undefined && isClusterProcessAlive(before) && (await answers(before))) {
-    const message = `a cluster is already running in ${shortPath(folder)}`;
+/** Throws CommandError if a cluster runs in the folder. */
+export async function refuseRunningCluster(folder: string): Promise<void> {
+  const file = readClusterFile(folder);
+  if (file !== undefined && isClusterProcessAlive(file) && (await answers(file)))
     throw new CommandError(
       exitCodes.usage,
-      message,
+      `a cluster is already running in ${shortPath(folder)}`,
       'Stop it with Ctrl-C in the terminal that started it.',
     );
+}
+
+/** Whether the folder has disks that are not marked as temporary. */
+export function holdsLastingData(folder: string, use: FolderUse): boolean {
+  const file = readClusterFile(folder);
+  return file === undefined ? !isEmpty(join(folder, 'nodes')) : wasKept(file, use);
+}
+
+/**
+ * Prepares the folder for a run, and returns the file of the run that it continues, if there is one.
+ * Throws CommandError if a cluster runs in the folder, or if the folder belongs to another cluster.
+ */
+export async function takeFolder(folder: string, use: FolderUse): Promise<ClusterFile | undefined> {
+  await refuseRunningCluster(folder);
+  const before = readClusterFile(folder);
+  const isContinued = use.isNamed || holdsLastingData(folder, use);
+  if (isContinued) refuseOtherCluster(folder, before, use);
+  else if (before !== undefined) {
+    const isMarked: Evidence = { what: 'temporary', holds: () => !holdsLastingData(folder, use) };
+    // The mark goes last, so that an interrupted removal can be repeated.
+    for (const name of ['nodes', secretFile, fileName]) removeOwned(join(folder, name), isMarked);
   }
-  const isContinued = use.isNamed || (before !== undefined && wasKept(before, use));
-  if (!isContinued) rmSync(folder, { recursive: true, force: true });
-  else if (before !== undefined) refuseOtherCluster(folder, before, use);
   mkdirSync(folder, { recursive: true });
   return isContinued ? before : undefined;
+}
+
+/** The folders of other clusters in this one. `cp -a disks backup` makes one if `backup` exists. */
+export function nestedClusters(folder: string): readonly string[] {
+  return readdirSync(folder)
+    .map((name) => join(folder, name))
+    .filter((path) => existsSync(fileOf(path)));
 }
 
 function startedNodes({ starts }: ClusterFile): readonly NodeId[] {
@@ -117,7 +140,8 @@ function wasKept(before: ClusterFile, { here, isKept }: FolderUse): boolean {
   return before.isKept ?? (isKept && haveSameNodes(startedNodes(before), here ?? []));
 }
 
-function refuseOtherCluster(folder: string, before: ClusterFile, use: FolderUse): void {
+/** Without the cluster's file, `storedStarts` compares the protocol and the nodes. */
+function refuseOtherCluster(folder: string, before: ClusterFile | undefined, use: FolderUse): void {
   const refuse = (what: string, hint: string): never => {
     throw new CommandError(
       exitCodes.usage,
@@ -127,6 +151,7 @@ function refuseOtherCluster(folder: string, before: ClusterFile, use: FolderUse)
   };
   if (!use.isKept)
     refuse('a persistent cluster', 'Give --data with this or another folder, or delete it.');
+  if (before === undefined) return;
   if (before.protocol !== use.protocol) refuse(before.protocol, 'Name another folder.');
   const nodes = before.nodes ?? startedNodes(before);
   // The first release listed only the nodes that it started on this machine.

@@ -1,6 +1,6 @@
 /** The settings of `lockstep run --listen`, and the protocol that every node of such a run builds from them. */
 import { randomBytes } from 'node:crypto';
-import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import type { Model } from '../../harness/conformance/api.ts';
@@ -8,7 +8,9 @@ import type { NodeId, Protocol } from '../../impl/protocol.ts';
 import { type Address, thisMachine } from '../../impl/runtime/connection.ts';
 import { cryptography } from '../../impl/runtime/listeners/cryptography.ts';
 import { CommandError } from '../command/command-error.ts';
+import { nothing } from '../command/evidence.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { writeOwned } from '../command/owned-path.ts';
 import { readText, shortPath } from '../repository.ts';
 import { protocolToRun } from './run-scope.ts';
 
@@ -92,7 +94,7 @@ function usage(message: string, hint?: string): CommandError {
   return new CommandError(exitCodes.usage, message, hint);
 }
 
-const secretFile = 'listener-secret';
+export const secretFile = 'listener-secret';
 
 /** Whether the folder has been used with the listener. */
 export function hasListened(folder: string): boolean {
@@ -104,8 +106,7 @@ export function secretIn(folder: string): string {
   const path = join(folder, secretFile);
   if (!existsSync(path)) {
     const text = `${randomBytes(32).toString('base64url')}\n`;
-    writeFileSync(`${path}.new`, text, { mode: 0o600, flush: true });
-    renameSync(`${path}.new`, path);
+    writeOwned(path, text, nothing, { isDurable: true, mode: 0o600 });
   }
   const secret = readText(path).trim();
   if (secret.length < 43)

@@ -7,20 +7,14 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { extentNodeProgram } from '../../impl/blob-store/extent-node.ts';
 import { raft } from '../../impl/raft/raft.ts';
 import { type FileCalls, systemCalls } from '../../impl/runtime/file-calls.ts';
-import { frameOf } from '../../impl/runtime/frame.ts';
 import { openStorage, type Storage, type StorageOptions } from '../../impl/runtime/storage.ts';
 import { hasReached, type Position, withWrites } from '../../impl/runtime/timeline.ts';
 import { cases } from '../effort.ts';
 import { keeper, openKeeper } from './keeper.ts';
 import { nodesOf } from './nodes.ts';
+import { markAsOpenedByOlderVersion } from './older-version.ts';
 import { volatileDisk } from './power-failure.ts';
-import { systemError, temporaryFolder } from './temporary-folder.ts';
-
-const withoutSyncs = {
-  ...systemCalls,
-  fsyncSync() {},
-  fsync: (_: number, onEnd: (error: null) => void) => void setImmediate(onEnd, null),
-} as unknown as FileCalls;
+import { systemError, temporaryFolder, withoutSyncs } from './temporary-folder.ts';
 
 async function open(folder: string, options: Partial<StorageOptions> = {}): Promise<Storage> {
   const storage = await openStorage({
@@ -125,12 +119,14 @@ test('a ring seldom waits for a withdrawal, and the log of checksums stays small
 });
 
 test('a sync whose checksums cannot be written is not reported, and stops the node', async () => {
-  const calls = { ...systemCalls };
+  const [calls, folder] = [{ ...systemCalls }, temporaryFolder()];
   const protocol = raft({ servers: ['a'], clients: ['b'] });
-  const { node, halts } = await openKeeper(temporaryFolder(), { protocol, calls });
-  calls.fsyncSync = () => {
-    throw systemError('ENOSPC');
-  };
+  const { node, halts } = await openKeeper(folder, { protocol, calls });
+  const { ino } = statSync(join(folder, 'checksums'));
+  calls.fsync = ((file, onEnd) => {
+    if (calls.fstatSync(file).ino === ino) setImmediate(onEnd, systemError('ENOSPC'));
+    else systemCalls.fsync(file, onEnd);
+  }) as FileCalls['fsync'];
   node.start(new Map());
   await expect
     .poll(() => halts, { timeout: 30_000 })
@@ -195,7 +191,7 @@ test('after an older version, its files are protected, and the count of writes g
   const first = await open(folder);
   await store(first, 0, 'one');
   first.close();
-  writeFileSync(join(folder, 'records.count'), frameOf(Buffer.alloc(4)));
+  markAsOpenedByOlderVersion(folder);
   writeFileSync(join(folder, 'files', 'data'), 'two');
   const second = await open(folder);
   expect(second.writes()).toBe(first.writes());

@@ -5,12 +5,12 @@ import { describe, expect, test, vi } from 'vitest';
 import { messageBroker } from '../../impl/message-broker/message-broker.ts';
 import type { Protocol } from '../../impl/protocol.ts';
 import { raft } from '../../impl/raft/raft.ts';
-import { frameOf } from '../../impl/runtime/frame.ts';
 import type { NodeOptions } from '../../impl/runtime/node.ts';
 import { PeerPositions } from '../../impl/runtime/peer-positions.ts';
 import { hasReached, type Position, withNewStart } from '../../impl/runtime/timeline.ts';
 import { keeper } from './keeper.ts';
 import { type Nodes, nodesOf } from './nodes.ts';
+import { markAsOpenedByOlderVersion, withoutTimeline } from './older-version.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const soon = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
@@ -72,14 +72,27 @@ describe('a copy that lacks one record', () => {
     await expectRefused(nodes, 'a');
   });
 
-  test('is admitted once the file "peers" is deleted on all nodes', async () => {
+  test('is admitted once the file "peers" is emptied on all nodes, with a warning', async () => {
     const nodes = await restored();
     await nodes.start(['a', 'b']);
     await expectRefused(nodes, 'a');
     nodes.stop('b');
-    for (const self of keeper.nodes) rmSync(join(nodes.folder(self), 'peers'));
+    for (const self of keeper.nodes) writeFileSync(join(nodes.folder(self), 'peers'), '');
     await nodes.start(['a', 'b']);
     await expectHeard(nodes, 'again');
+    expect(nodes.at('b').warnings).toEqual([expect.stringContaining('peers is empty')]);
+  });
+
+  test('is refused if it comes back with a version that has no timeline', async () => {
+    const nodes = await restored();
+    await nodes.start(['b']);
+    await nodes.start(['a'], { protocol: withoutTimeline(keeper) });
+    await nodes.at('a').node.call('unheard');
+    await soon(() => expect(nodes.at('a').halts).toHaveLength(1));
+    const { node, halts, warnings } = nodes.at('b');
+    expect([node.state, halts]).toEqual([[], []]);
+    expect(warnings).toEqual([expect.stringContaining('an older version of Lockstep')]);
+    expect(node.admits('a', undefined), 'a version that has no disk ID').toBe(false);
   });
 
   test('is admitted if the protocol tolerates old backups', async () => {
@@ -126,8 +139,7 @@ test('what an older version has written in between is not taken for damage or a 
   await nodes.at('app').node.call(put('second'));
   nodes.stop('s1', 'app');
   cpSync(outdated as string, path as string);
-  for (const self of ['s1', 'app'])
-    writeFileSync(join(nodes.folder(self), 'records.count'), frameOf(Buffer.alloc(4)));
+  for (const self of ['s1', 'app']) markAsOpenedByOlderVersion(nodes.folder(self));
   await nodes.start(['s1', 'app']);
   expect(await nodes.at('app').node.call({ type: 'get', key: 'x' })).toMatchObject({
     output: 'second',

@@ -4,10 +4,12 @@ import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { raft } from '../../impl/raft/raft.ts';
 import type { NodeOptions } from '../../impl/runtime/node.ts';
 import { root } from '../../scripts/repository.ts';
 import { packed } from './data-folders/fixture.ts';
 import { keeper, openKeeper, startKeeper } from './keeper.ts';
+import { nodesOf } from './nodes.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 async function usedFolder(): Promise<string> {
@@ -56,10 +58,10 @@ test('an unknown format version and a damaged identity are refused', async () =>
   const folder = await usedFolder();
   const path = join(folder, 'node.json');
   const fields = JSON.parse(readFileSync(path, 'utf8'));
-  writeFileSync(path, JSON.stringify({ format: 2 }));
+  writeFileSync(path, JSON.stringify({ format: 3 }));
   await expectRefusal(
     folder,
-    'has data format 2, and this version of Lockstep reads only format 1',
+    'has data format 3, and this version of Lockstep reads only formats up to 2',
   );
   for (const text of [
     '',
@@ -79,10 +81,41 @@ test('a file of records in another format is refused, not cut', async () => {
   await expectRefusal(folder, 'not in the format of records');
 });
 
-test.each(['records', 'files'])('a folder that has lost its %s is refused', async (name) => {
+test.each(['records', 'peers'])('a folder that has lost its %s is refused', async (name) => {
   const folder = await usedFolder();
   rmSync(join(folder, name), { recursive: true });
   await expectRefusal(folder, `"${name}" is missing`);
+});
+
+test('a folder that has met a peer is refused without its identity', async () => {
+  const nodes = await nodesOf(keeper);
+  await nodes.at('a').node.call('note');
+  await expect.poll(() => nodes.at('b').node.state).toEqual(['note']);
+  nodes.stop('a', 'b');
+  rmSync(join(nodes.folder('b'), 'node.json'));
+  await expectRefusal(nodes.folder('b'), '"node.json" is missing', { self: 'b' });
+});
+
+test.each(['records.count', 'checksums'])('a missing %s is reported once', async (name) => {
+  const folder = await usedFolder();
+  rmSync(join(folder, name));
+  for (const expected of [[expect.stringContaining(`${name} is missing`)], []]) {
+    const { node, warnings } = await startKeeper(folder);
+    expect([node.state, warnings]).toEqual([['stored'], expected]);
+    node.close();
+  }
+});
+
+test('a backup without empty folders opens, unless "files" may have had content', async () => {
+  const nodes = await nodesOf(raft({ servers: ['s1'], clients: ['app'], attemptsMax: 1e9 }));
+  await nodes.at('app').node.call({ type: 'put', key: 'x', value: '1' });
+  nodes.stop('s1', 'app');
+  for (const self of ['s1', 'app']) rmSync(join(nodes.folder(self), 'files'), { recursive: true });
+  await nodes.start(['app']);
+  expect(nodes.at('app').warnings).toEqual([]);
+  await expect(nodes.start(['s1'])).rejects.toThrow('"files" is missing');
+  rmSync(join(nodes.folder('s1'), 'checksums'));
+  await expect(nodes.start(['s1'])).rejects.toThrow('"files" is missing');
 });
 
 test('a folder without an identity is adopted with its data, and has one from then on', async () => {

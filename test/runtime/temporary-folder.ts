@@ -15,6 +15,13 @@ export function systemError(code: string): Error {
   return Object.assign(new Error(`${code}: as the test wants it`), { code });
 }
 
+/** For tests without a power failure, which then need not wait for the disk. */
+export const withoutSyncs = {
+  ...systemCalls,
+  fsyncSync() {},
+  fsync: (_: number, onEnd: (error: null) => void) => void setImmediate(onEnd, null),
+} as unknown as FileCalls;
+
 /** Each write is cut to so many bytes, and each call is interrupted once before it is done. */
 export function hesitantCalls(bytesMax: number): FileCalls {
   let isInterrupted = false;

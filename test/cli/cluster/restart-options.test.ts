@@ -40,7 +40,7 @@ test('another tick is refused for a protocol that reads the clock, and nothing c
   expect(readFileSync(join(data, 'cluster.json'), 'utf8')).toBe(before);
 });
 
-test('the backup of docs/running.md is restored as a whole, and refused in part', async () => {
+test('a backup is restored as a whole, and refused in part', async () => {
   const { data, start, lose, expectAnswer } = clusterOf('raft');
   const backup = temporaryFolder();
   const runFor = async (words: string, answer: string): Promise<void> => {

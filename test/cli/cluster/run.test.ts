@@ -123,12 +123,13 @@ test.runIf(isWhole)(
       expect(await call('get', 'x')).toBe(`${value}\n`);
       expect(await call()).toContain('s1: is on another machine');
       expect(await client.end()).toBe(0);
+      if (value === 'one') rmSync(join(home, 'out'), { recursive: true });
     }
     expect(await lockstep(['run', 'raft'], home)).toMatchObject({
       status: 64,
       stderr: expect.stringContaining('a persistent cluster'),
     });
-    rmSync(join(home, 'out', 'run', 'raft'), { recursive: true });
+    rmSync(join(home, 'lockstep-data', 'raft'), { recursive: true });
     expect(await lockstep(['run', ...part, 'c1'], home)).toMatchObject({
       status: 153,
       stderr: expect.stringContaining('this node has lost its data: s1 knows it'),

@@ -5,10 +5,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { systemCalls } from '../../../impl/runtime/file-calls.ts';
+import { readIdentity } from '../../../impl/runtime/identity.ts';
 import { openNode } from '../../../impl/runtime/node.ts';
+import { folderOf } from '../../../scripts/cluster/cluster.ts';
+import { askControl } from '../../../scripts/cluster/control.ts';
+import { type ClusterFile, readClusterFile } from '../../../scripts/cluster/data-folder.ts';
 import { protocolToRun } from '../../../scripts/cluster/run-scope.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
-import { runHere, startRun } from '../../cli/cluster/started.ts';
+import { runHere, startRun, timeoutMillis } from '../../cli/cluster/started.ts';
 import { lockstep } from '../../cli/command.ts';
 import { isWhole } from '../../effort.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
@@ -24,11 +29,14 @@ function unpacked(format: string, name: string): { fixture: Fixture; folder: str
   return { fixture, folder };
 }
 
-describe.each([
+const formats: readonly (readonly [string, number])[] = [
   ['unversioned', 35],
   ['format-1', 54],
   ['version-0.2', 54],
-])('a folder of the format %s', (format, count) => {
+  ['version-0.3', 54],
+];
+
+describe.each(formats)('a folder of the format %s', (format, count) => {
   const names = readdirSync(join(recorded, format)).map((file) => basename(file, '.json'));
 
   test(`is recorded for each of the ${count} protocols that accepted --data`, () => {
@@ -57,6 +65,22 @@ describe.each([
     if (fixture.answersShowData) expect(answersOf(new Map())).not.toEqual(fixture.answers);
   });
 
+  test('of raft is converted by run --data, serves its data, and keeps older versions out', async () => {
+    const { fixture, folder } = unpacked(format, 'raft');
+    const reads = fixture.answers.filter(([, operation]) =>
+      /"get"/.test(JSON.stringify(operation)),
+    );
+    const [node = '', operation, outcome] = reads[0] ?? [];
+    expect(outcome).toMatchObject({ output: expect.any(String) });
+    const cluster = await runHere('raft', { data: folder, tick: 10 });
+    const question = { words: [JSON.stringify(operation)], at: node };
+    const ask = () => askControl(readClusterFile(folder) as ClusterFile, question, timeoutMillis);
+    await expect.poll(ask).toMatchObject({ outcome });
+    await cluster.end();
+    // Versions up to 0.3.0 refuse every format but 1.
+    expect(readIdentity(folderOf(folder, 's1'), systemCalls)?.format).toBeGreaterThan(1);
+  });
+
   const resumed = isWhole ? names : ['leader-lease', 'dns-resolution', 'message-broker'];
 
   test.each(resumed)('of %s is resumed by run --data, with all its nodes', async (name) => {
@@ -83,12 +107,9 @@ test.runIf(isWhole)('a cluster that has gained nodes serves the data of its old 
   expect(await cluster.end()).toBe(0);
 });
 
-test.each(['unversioned', 'format-1', 'version-0.2'])(
-  'a Raft folder of the format %s takes no further servers',
-  async (format) => {
-    const { folder: data } = unpacked(format, 'raft');
-    await expect(runHere('raft', { data, tick: 10, nodes: 5 })).rejects.toThrow(
-      'holds the disks of s1, s2, s3, c1',
-    );
-  },
-);
+test.each(formats)('a Raft folder of the format %s takes no further servers', async (format) => {
+  const { folder: data } = unpacked(format, 'raft');
+  await expect(runHere('raft', { data, tick: 10, nodes: 5 })).rejects.toThrow(
+    'holds the disks of s1, s2, s3, c1',
+  );
+});

@@ -1,0 +1,139 @@
+/** Where `lockstep run` keeps lasting data, and what it does when the operator has changed that folder. */
+import { execSync } from 'node:child_process';
+import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { folderOf } from '../../../scripts/cluster/cluster.ts';
+import { askControl } from '../../../scripts/cluster/control.ts';
+import type { ClusterFile } from '../../../scripts/cluster/data-folder.ts';
+import { clusterToCall } from '../../../scripts/cluster/default-folder.ts';
+import { root } from '../../../scripts/repository.ts';
+import type { RunCommandOptions } from '../../../scripts/run.ts';
+import { temporaryFolder } from '../../runtime/temporary-folder.ts';
+import { freePort } from '../free-port.ts';
+import { runHere, timeoutMillis } from './started.ts';
+
+type Options = Partial<RunCommandOptions>;
+
+const remove = (path: string): void => rmSync(path, { recursive: true });
+const copy = (from: string, to: string): void => cpSync(from, to, { recursive: true });
+const start = (options: Options) => runHere('raft', { tick: 5, nodes: 1, ...options });
+const disks = { data: 'disks' };
+
+function enterNewFolder(): void {
+  const [before, home] = [process.cwd(), temporaryFolder()];
+  process.chdir(home);
+  onTestFinished(() => process.chdir(before));
+}
+
+/** Runs the cluster for one call, and returns what it has printed. The call is repeated if it times out. */
+async function runFor(options: Options, words: string, answer = '"ok"'): Promise<string> {
+  const cluster = await start(options);
+  const file = clusterToCall('raft', options.data) as ClusterFile;
+  const ask = () => askControl(file, { words: words.split(' ') }, timeoutMillis);
+  await expect.poll(async () => JSON.stringify(await ask())).toMatch(/"ok"/);
+  if (answer !== '"ok"') expect(JSON.stringify(await ask())).toContain(answer);
+  await cluster.end();
+  return cluster.printed();
+}
+
+async function oneMachineOfSeveral(): Promise<Options> {
+  enterNewFolder();
+  const nodes = ['s1', 'c1', 'c2', 'c3'];
+  const ports = await Promise.all(nodes.map(freePort));
+  const addresses = nodes.map((node, index) => [node, `127.0.0.1:${ports[index]}`]);
+  writeFileSync('nodes.json', JSON.stringify(Object.fromEntries(addresses)));
+  writeFileSync('secret', 'the secret of this test');
+  return { addresses: 'nodes.json', secret: 'secret', here: ['s1', 'c1'] };
+}
+
+test('the data of a machine outlives out/ and its cluster file', async () => {
+  const machine = await oneMachineOfSeveral();
+  await runFor(machine, 'put x kept');
+  for (const path of ['out', 'lockstep-data/raft/cluster.json']) remove(path);
+  await runFor(machine, 'get x', '"kept"');
+});
+
+test('lasting data in out/ is found, never deleted, and not confused with a second folder', async () => {
+  const machine = await oneMachineOfSeveral();
+  await runFor({ ...machine, data: 'out/run/raft' }, 'put x kept');
+  remove('out/run/raft/cluster.json');
+  await expect(start({})).rejects.toThrow('holds the disks of a persistent cluster');
+  expect(await runFor(machine, 'get x', '"kept"')).toContain('move it to lockstep-data/raft');
+  copy('out/run/raft', 'lockstep-data/raft');
+  await expect(start(machine)).rejects.toThrow('both out/run/raft and lockstep-data/raft');
+});
+
+test('a temporary run deletes its disks, and nothing else in their folder', async () => {
+  enterNewFolder();
+  await runFor({}, 'put x temporary');
+  writeFileSync('out/run/raft/notes.txt', 'mine');
+  await runFor({}, 'get x', '"output":null');
+  expect(existsSync('out/run/raft/notes.txt')).toBe(true);
+});
+
+test('a folder without its cluster file is still refused to another protocol or size', async () => {
+  enterNewFolder();
+  await (await start(disks)).end();
+  remove('disks/cluster.json');
+  await expect(start({ ...disks, nodes: 3 })).rejects.toThrow('the disks of raft with s1, c1');
+  await expect(runHere('paxos', { ...disks, tick: 5 })).rejects.toThrow('the disks of raft');
+  expect(existsSync('disks/cluster.json')).toBe(false);
+});
+
+test("the manual's commands restore the last backup, however often each is run", async () => {
+  const [, section = ''] = readFileSync(join(root, 'docs', 'running.md'), 'utf8').split(
+    '## Backup and restore',
+  );
+  const [backUp = '', restore = ''] = [...section.matchAll(/```sh\n([^`]*)```/g)].map(
+    ([, commands]) => commands,
+  );
+  enterNewFolder();
+  for (const day of ['monday', 'tuesday']) {
+    await runFor(disks, `put x ${day}`);
+    execSync(backUp);
+  }
+  await runFor(disks, 'put x wednesday');
+  execSync(restore);
+  execSync(restore);
+  remove('disks');
+  expect(() => execSync(backUp, { stdio: 'ignore' }), 'without disks').toThrow();
+  execSync(restore);
+  expect(await runFor(disks, 'get x', '"tuesday"')).not.toContain('another cluster');
+  execSync('cp -a backup disks');
+  expect(await runFor(disks, 'get x')).toContain('disks/backup holds another cluster');
+});
+
+test('a node whose folder is deleted is not restarted, and a later run reports it', async () => {
+  enterNewFolder();
+  const cluster = await start(disks);
+  await cluster.until(/s1: leads/);
+  remove('disks/nodes');
+  void askControl(
+    clusterToCall('raft', 'disks') as ClusterFile,
+    { words: ['put', 'x', '1'] },
+    9_000,
+  );
+  await cluster.until(/stopped: this node has lost its data: .*stays down/);
+  await cluster.end();
+  expect(existsSync('disks/nodes')).toBe(false);
+  expect((await start(disks)).printed()).toContain('s1: has run here before');
+});
+
+test('run names the folder from a tested backup or another cluster, and no healthy one', async () => {
+  enterNewFolder();
+  const real = { ...disks, nodes: 3 };
+  await runFor(real, 'put x monday');
+  copy('disks', 'backup');
+  await runFor({ ...real, data: 'backup' }, 'get x');
+  await runFor(real, 'put x tuesday');
+  remove(folderOf('disks', 's3'));
+  renameSync(folderOf('backup', 's3'), folderOf('disks', 's3'));
+  await expect(start(real)).rejects.toThrow('s3 cannot start');
+
+  await runFor({ ...real, data: 'other' }, 'put x other');
+  remove(folderOf('disks', 's3'));
+  copy(folderOf('other', 's3'), folderOf('disks', 's3'));
+  const printed = await runFor(real, 'get x', '"tuesday"');
+  expect(printed.match(/^\w+: stopped/gm)).toEqual(['s3: stopped']);
+});

@@ -12,7 +12,7 @@ import {
   uninterrupted,
   writeAll,
 } from './file-calls.ts';
-import { checkInPlace } from './folder-place.ts';
+import { checkInPlace, checkSize } from './folder-place.ts';
 import { frameAt, frameEnd, frameOf } from './frame.ts';
 import { DataFolderError } from './identity.ts';
 
@@ -141,6 +141,7 @@ export class ChecksumLog {
   }
 
   #append(entry: Entry): void {
+    checkSize(this.#calls, this.#file as number, { path: this.#path, size: this.#end });
     const frame = frameOfEntry(entry);
     writeAll(this.#calls, this.#file as number, frame, this.#end);
     this.#end += frame.length;

@@ -18,7 +18,7 @@ import {
   writeAll,
   writeDurably,
 } from './file-calls.ts';
-import { checkInPlace } from './folder-place.ts';
+import { checkInPlace, checkSize } from './folder-place.ts';
 import { frameOf } from './frame.ts';
 import { DataFolderError } from './identity.ts';
 import {
@@ -160,6 +160,7 @@ class RecordWriter {
     if (this.#isBroken) throw new Error('an earlier record could not be written');
     this.#isBroken = true;
     const frame = frameOfRecord(this.#count + 1, record);
+    checkSize(this.#options.calls, this.#opened(), { path: this.#path, size: this.#end });
     this.#write(frame, this.#end);
     this.#nowHolds(this.#count + 1, this.#end + frame.length);
     this.compactIfDue(() => this.#readAgain());

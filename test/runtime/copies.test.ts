@@ -1,7 +1,8 @@
 /** A folder from a copy of the cluster stops no healthy node, and a node whose folder is gone confirms nothing. */
-import { cpSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import type { Protocol } from '../../impl/protocol.ts';
 import { raft } from '../../impl/raft/raft.ts';
 import { diskRefused } from '../../impl/runtime/node.ts';
 import { keeper, openKeeper, startKeeper } from './keeper.ts';
@@ -132,6 +133,22 @@ describe.each<[string, (folder: string) => void]>([
     nodes.stop('app');
     expect(await outcome).toMatchObject({ type: 'info' });
   });
+});
+
+test.each<[string, string, Protocol]>([
+  ['app', 'records', { ...keeper, nodes: ['app'] }],
+  ['s1', 'checksums', raft({ servers: ['s1'], clients: ['app'], attemptsMax: 1e9 })],
+])('%s confirms no write after a backup was copied onto its %s', async (self, name, protocol) => {
+  const nodes = await nodesOf(protocol);
+  const put = () => nodes.at('app').node.call({ type: 'put', key: 'x', value: '1' });
+  const path = join(nodes.folder(self), name);
+  const backup = readFileSync(path);
+  await put();
+  writeFileSync(path, backup);
+  const outcome = put();
+  await soon(() => nodes.at(self).halts).toEqual([expect.stringContaining(diskRefused)]);
+  nodes.stop('app');
+  expect(await outcome).toMatchObject({ type: 'info' });
 });
 
 test('a node writes nothing into a folder that has replaced its own', async () => {

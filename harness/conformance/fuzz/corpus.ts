@@ -20,6 +20,14 @@ interface Entry {
   visits: number;
 }
 
+/** The runs that have reached one predicate of the model's `sometimes` have a view of their own. */
+export type PredicateView = `sometimes ${string}`;
+
+interface States {
+  readonly byState: Map<Feature, Entry>;
+  readonly entries: Entry[];
+}
+
 /** A view with this many states takes no more, which bounds the memory. */
 const statesMax = 20_000;
 
@@ -38,9 +46,7 @@ export function costOf({ world }: Pick<Place, 'world'>): number {
 }
 
 export class Corpus {
-  readonly #views = Object.fromEntries(
-    views.map((view) => [view, { byState: new Map(), entries: [] as Entry[] }]),
-  ) as Record<View, { readonly byState: Map<Feature, Entry>; readonly entries: Entry[] }>;
+  readonly #views = new Map<View | PredicateView, States>();
   readonly #onState: ((state: Feature) => void) | undefined;
   readonly #kept: (Trail | undefined)[] = [];
   size = 0;
@@ -51,8 +57,9 @@ export class Corpus {
   }
 
   /** Records a visit. Returns the number of visits. `cost` is `costOf(place)`. */
-  add(view: View, state: Feature, place: Place, cost: number): number {
-    const { byState, entries } = this.#views[view];
+  add(view: View | PredicateView, state: Feature, place: Place, cost: number): number {
+    if (!this.#views.has(view)) this.#views.set(view, { byState: new Map(), entries: [] });
+    const { byState, entries } = this.#views.get(view) as States;
     const known = byState.get(state);
     if (known !== undefined) {
       known.visits += 1;
@@ -80,12 +87,12 @@ export class Corpus {
 
   /** The views that have a state. */
   get views(): readonly View[] {
-    return views.filter((view) => this.#views[view].entries.length > 0);
+    return views.filter((view) => this.#views.has(view));
   }
 
   /** The world of the best among a few states of one view. Undefined if that view has none. */
-  choose(view: View, { chance, pick }: Random): Place | undefined {
-    const { entries } = this.#views[view];
+  choose(view: View | PredicateView, { chance, pick }: Random): Place | undefined {
+    const entries = this.#views.get(view)?.entries ?? [];
     let best = pick(entries);
     if (best === undefined) return undefined;
     for (let round = rivals; round > 0; round--) {
@@ -96,10 +103,12 @@ export class Corpus {
     return chance(odds.cheapestStart) ? best.place : best.latest;
   }
 
-  /** Up to `limit` worlds, those of the rarest states first. */
+  /** Up to `limit` worlds: one for each view, so that no predicate is lost, and then those of the rarest states. */
   rarest(limit: number): readonly Place[] {
-    const entries = views.flatMap((view) => this.#views[view].entries);
-    const places = entries.sort((a, b) => a.visits - b.visits).map(({ place }) => place);
+    const all = [...this.#views.values()].map(({ entries }) => entries);
+    const byRarity = all.flat().sort((a, b) => a.visits - b.visits);
+    const firsts = all.flatMap((entries) => entries.slice(0, 1));
+    const places = [...firsts, ...byRarity].map(({ place }) => place);
     return [...new Set(places)].slice(0, limit);
   }
 }

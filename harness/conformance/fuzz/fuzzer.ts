@@ -75,7 +75,7 @@ interface Guided {
 
 export class Fuzzer {
   readonly counts = noCounts();
-  /** Of walks it counts only the properties of nodes. The rest counts once a walk is settled or checked. */
+  /** Of walks it counts only the properties of nodes and `sometimes`. The rest counts once a walk is settled or checked. */
   readonly ledger: Ledger;
   failing: Staged | undefined;
   readonly #spec: Spec;
@@ -245,6 +245,7 @@ export class Fuzzer {
     this.counts.runs += 1;
     this.counts.events += explorer.events - events;
     this.counts.operations += explorer.operations - operations;
+    for (const name of explorer.predicates.endRun()) this.ledger.add('sometimes', name);
     this.#yields.walks.effort += explorer.events - events;
     this.#yields.walks.finds += Number(explorer.corpus.size > states);
     if (outcome.kind === 'suspect') this.#check(guided, outcome);

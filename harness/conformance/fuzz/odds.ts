@@ -5,6 +5,7 @@
 export const odds = {
   // A walk
   freshStart: 0.1, // starts from the initial world, since no stored one may have the needed past
+  fromPredicate: 0.4, // continues a run that has reached a predicate, which the designer chose
   onlyReads: 0.07, // has no phase, since a stored world may already have lost a write
   readAfterNew: 0.5, // ends in reads after a new state, which no client has seen yet
   readAfterKnown: 0.2, // or after a known one, which may hide other values

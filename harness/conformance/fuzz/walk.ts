@@ -35,6 +35,8 @@ export interface Place {
   readonly delayed: readonly number[];
   /** The mix of the walk that has reached the world. */
   readonly mix?: Mix | undefined;
+  /** The predicates of `sometimes` that the run has reached so far. */
+  readonly reached: readonly string[];
 }
 
 /** The network while a walk waits for an answer. */
@@ -54,6 +56,7 @@ export class Walk {
   /** The last node whose state has changed. */
   lastChanged: NodeId | undefined;
   mix: Mix | undefined;
+  reached: Place['reached'];
   /** Selects the delayed messages that may arrive now, whatever the cut says. */
   isReleased: ((message: Envelope) => boolean) | undefined;
   readonly #model: Model;
@@ -77,13 +80,14 @@ export class Walk {
     this.#pasts = from.pasts;
     this.#delayed = from.delayed;
     this.mix = from.mix;
+    this.reached = from.reached;
   }
 
   place(): Place {
     if (this.#moves.length > 0) this.#trail = { before: this.#trail, moves: this.#moves };
     this.#moves = [];
-    const { world, mix } = this;
-    return { world, trail: this.#trail, pasts: this.#pasts, delayed: this.#delayed, mix };
+    const { world, mix, reached } = this;
+    return { world, trail: this.#trail, pasts: this.#pasts, delayed: this.#delayed, mix, reached };
   }
 
   /** Returns undefined if the event is not enabled. The caller must choose events within the scope. */

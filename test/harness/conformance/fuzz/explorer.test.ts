@@ -78,6 +78,9 @@ test.each<[string, Model, readonly string[]]>([
       if (!offered.some((each) => sameData(each, event))) expect.unreachable(JSON.stringify(event));
     }
   }
+  // A crash within a step is rare, and may take more walks.
+  for (let round = 0; round < 5 && faultsIn(explorer).length < faults.length; round++)
+    for (let count = 0; count < 100; count++) explorer.explore();
   expect(faultsIn(explorer)).toEqual(faults);
 });
 

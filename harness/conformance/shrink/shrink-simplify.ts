@@ -6,23 +6,43 @@ import { applyAll } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import { keyOf } from '../../simulation/key.ts';
 import type { Session } from '../mapping/session.ts';
-import type { Simpler } from './shrink.ts';
-import { withoutOneCall } from './shrink-calls.ts';
+import { CausalChains, matchings } from './causal-chains.ts';
+import type { Shrinkers, Simpler, Without } from './shrink.ts';
 import { coarseCandidates } from './shrink-coarsely.ts';
 
 /** The candidate generators for `shrink`. */
-export function shrinkersOf(session: Session, already: readonly Event[] = []) {
+export function shrinkersOf(session: Session, already: readonly Event[] = []): Shrinkers {
   const { nodes } = session.scope.protocol;
   return {
     coarse: (events: readonly Event[]) => coarseCandidates(nodes, events),
     simpler: simplerEvents(session, already),
+    without: withoutChains(session, already),
+  };
+}
+
+/** Different removals often leave the same events, which are yielded only once. */
+function withoutChains({ scope, initial }: Session, already: readonly Event[]): Without {
+  const start = applyAll(initial, already).world;
+  const seen = new Set<string>();
+  const numbers = new Map<string, number>();
+  const numberOf = (event: Event): number | undefined => {
+    const key = keyOf(event);
+    return numbers.get(key) ?? numbers.set(key, numbers.size).get(key);
+  };
+  const chains = new WeakMap<readonly Event[], CausalChains>();
+  return function* (events, removed) {
+    const own = chains.get(events) ?? new CausalChains(scope, start, events);
+    chains.set(events, own);
+    for (const matching of matchings) {
+      const rest = own.without(removed, matching);
+      if (seen.size < seen.add(rest.map(numberOf).join()).size) yield rest;
+    }
   };
 }
 
 /** `already` has the events that precede the list being shrunk. */
 export function simplerEvents(session: Session, already: readonly Event[] = []): Simpler {
   return function* (events) {
-    yield* withoutOneCall(session.initial, already, events);
     yield* joinedWaits(events);
     let world = session.initial;
     const unapplied = [...already];

@@ -86,13 +86,13 @@ describe('shrinking', () => {
   });
 
   it('removes a node whose events cannot be removed one by one', () => {
-    // The two events of c2 can only be removed together, like a request and its reply.
+    // The three events of c2 can only be removed together, like a call, its request and its reply.
     const call = (node: string): Event => ({ type: 'call', node, operation: 'add' });
     const again: Try = (events) => {
       const of = (node: string) => events.filter((event) => 'node' in event && event.node === node);
-      return of('c1').length > 0 && of('c2').length !== 1 ? events : undefined;
+      return of('c1').length > 0 && of('c2').length % 3 === 0 ? events : undefined;
     };
-    const list = [call('c2'), call('c1'), call('c2')];
+    const list = [call('c2'), call('c1'), call('c2'), call('c2')];
     expect(shrink(list, again, nothing, 100).events).toEqual(list);
     const coarse = (events: readonly Event[]) => coarseCandidates(['c1', 'c2'], events);
     expect(shrink(list, again, { ...nothing, coarse }, 100).events).toEqual([call('c1')]);

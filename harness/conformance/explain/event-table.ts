@@ -14,7 +14,7 @@ import { hasSpecification } from '../model/no-specification.ts';
 import type { Run } from '../run/run.ts';
 import type { FunctionOf } from './function-of-action.ts';
 import { actionsWithoutCrash } from './interrupted-steps.ts';
-import { changesOf, hanging, tellingSteps } from './step-notes.ts';
+import { briefNotesOf, changesOf, hanging, repeatedSteps, tellingSteps } from './step-notes.ts';
 
 /** The cells of a row between the event and its effects. */
 interface Middle {
@@ -102,10 +102,10 @@ const briefEventMax = 44;
 const briefActionMax = 26;
 /** A run of up to this many events is shown whole. */
 const rowsMax = 60;
-/** The rows that settling may take, however long the run before it is. */
-const settlingRowsMin = 20;
-/** The lines that the effects of a step may take, and likewise its changes. */
-const noteLinesMax = 3;
+/** The rows of settling before its cycle, and those of the cycle. */
+const [settlingRowsMax, cycleRowsMax] = [12, 10];
+/** The lines that the effects of a step may take, and likewise its changes; and those at fault. */
+const [noteLinesMax, lastNoteLinesMax] = [3, 6];
 
 /** A table that fits the width of the screen. */
 export function briefEventLines(session: Session, run: Run): readonly string[] {
@@ -115,8 +115,10 @@ export function briefEventLines(session: Session, run: Run): readonly string[] {
   const isLastWrong = ['step', 'invariant', 'property', 'exception'].includes(found?.kind ?? '');
   const listed = isLastWrong ? steps : steps.slice(0, chosen);
   const first = selection(listed, rowsMax);
-  const later = tellingSteps(steps, listed.length, Math.max(settlingRowsMin, rowsMax - chosen));
-  const shown = [...first, ...later];
+  const cycleAt = Math.max(listed.length, steps.length - cycleLengthOf(run));
+  const later = tellingSteps(steps.slice(0, cycleAt), listed.length, settlingRowsMax);
+  const repeated = repeatedSteps(steps, cycleAt, cycleRowsMax);
+  const shown = [...first, ...later, ...repeated];
   const hasActions = hasSpecification(session.scope);
   const eventMax = briefEventMax + (hasActions ? 0 : briefActionMax);
   const rows = shown.map((index) => {
@@ -131,33 +133,59 @@ export function briefEventLines(session: Session, run: Run): readonly string[] {
   ]).split('\n');
   const width = Math.max(...[title, ...lines].map(({ length }) => length)) + 2;
   const margin = title.indexOf('#') + 5;
-  const table = lines.map((line, row) =>
-    rowLines(line.padEnd(width), steps[shown[row] as number] as Applied, margin),
-  );
-  const counted = (all: number, { length }: readonly number[]): string =>
-    `${all} events, of which ${all - length} are not shown:`;
-  const settling = steps.length - listed.length;
+  const table = lines.map((line, row) => {
+    const index = shown[row] as number;
+    const isAtFault = isLastWrong && index === steps.length - 1;
+    return rowLines(line.padEnd(width), steps[index] as Applied, { margin, isAtFault });
+  });
+  const settling = cycleAt - listed.length;
   const then = settling === later.length ? 'Then:' : `Then ${counted(settling, later)}`;
+  const cycle = `a cycle of ${counted(steps.length - cycleAt, repeated)}`;
   return [
     ...(first.length === listed.length ? [] : [counted(listed.length, first)]),
     cut(title),
-    ...table.slice(0, first.length).flat(),
+    ...table.splice(0, first.length).flat(),
     ...(settling === 0 ? [] : [`The faults stop. ${then}`]),
-    ...table.slice(first.length).flat(),
+    ...table.splice(0, later.length).flat(),
+    ...(repeated.length === 0 ? [] : [`${settling === 0 ? 'The faults stop. ' : ''}Then ${cycle}`]),
+    ...table.flat(),
   ];
 }
 
-/** A row with the effects and the changes of its step. What does not fit beside it goes below it. */
-function rowLines(row: string, step: Applied, margin: number): readonly string[] {
+/** `30 events, of which 12 are not shown:` */
+function counted(all: number, shown: readonly number[]): string {
+  const [events, hidden] = [all === 1 ? '1 event' : `${all} events`, all - shown.length];
+  if (hidden === 0) return `${events}:`;
+  return `${events}, of which ${hidden} ${hidden === 1 ? 'is' : 'are'} not shown:`;
+}
+
+/** The number of events at the end of settling that repeat for ever. */
+function cycleLengthOf({ rest, world }: Run): number {
+  return rest?.cycle === undefined || rest.world !== world ? 0 : rest.steps.length - rest.cycle;
+}
+
+/**
+ * A row with the effects and the changes of its step. What does not fit beside it goes below it.
+ * Only the step at fault has its messages and records in full.
+ */
+function rowLines(
+  row: string,
+  step: Applied,
+  { margin, isAtFault }: { readonly margin: number; readonly isAtFault: boolean },
+): readonly string[] {
   const event = printable(describeEvent(step.event));
-  const effects = describeStep(step).split(/(?<=,) (?=not done: )/);
-  const notes = [row.includes(event) ? '' : event, ...effects, changesOf(step)];
+  const [effects, changes] = isAtFault ? [describeStep(step), changesOf(step)] : briefNotesOf(step);
+  const notes = [
+    row.includes(event) ? '' : event,
+    ...effects.split(/(?<=,) (?=not done: )/),
+    changes,
+  ];
   const lines = [row];
   for (const note of notes.filter((text) => text !== '')) {
     const last = lines.at(-1) as string;
     const longer = `${last}${last === row ? '' : '  '}${note}`;
     if (longer.length <= screenColumns && note !== event) lines[lines.length - 1] = longer;
-    else lines.push(...hanging(note, margin, noteLinesMax));
+    else lines.push(...hanging(note, margin, isAtFault ? lastNoteLinesMax : noteLinesMax));
   }
   return lines.map((line) => cut(line.trimEnd()));
 }

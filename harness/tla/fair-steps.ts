@@ -1,6 +1,4 @@
 /** The steps of Next that a WF or SF conjunct of the configuration's SPECIFICATION requires. */
-import type { Program } from './compile/program.ts';
-import { runEntry } from './compile/run-entry.ts';
 import { EvaluationError, orError } from './diagnostic.ts';
 import type { LoadedSpec } from './engine.ts';
 import { type Argument, isOperatorArgument } from './semantics/ir.ts';
@@ -8,15 +6,17 @@ import { resolveOverride } from './semantics/override.ts';
 import { parts } from './semantics/walk.ts';
 import { sourceText } from './source-text.ts';
 import type { Spec, State, Successor } from './spec.ts';
-import { type Atom, AtomTable, compileAtoms } from './temporal/formula.ts';
+import { type AtomFamilies, compileAtomFamilies } from './temporal/atom-families.ts';
+import { type Atom, AtomTable } from './temporal/formula.ts';
 import { bindingOf } from './temporal/level-at.ts';
 import { FormulaReader } from './temporal/reader.ts';
 import { codeOf, useVocabulary } from './values/intern.ts';
 
-/** Programs with an entry for each condition. A state at rest seldom enables one, so `taken` is compiled on first use. */
+/** Two atoms for each condition. A state at rest seldom enables one, so `taken` is compiled on first use. */
 interface Conditions {
-  readonly enabled: Program;
-  taken(): Program;
+  readonly indices: readonly number[];
+  readonly enabled: AtomFamilies;
+  taken(): AtomFamilies;
   /** The names of the definitions that the action of a condition is made of. */
   namesIn(index: number): ReadonlySet<string>;
 }
@@ -45,9 +45,9 @@ export function fairSuccessors(
   useVocabulary((spec as LoadedSpec).specification.vocabulary);
   const codes = Int32Array.from(state, codeOf);
   // Quantified fairness has hundreds of conditions, and few are enabled. Only those are tried on each successor.
-  const enabled = [...conditions.enabled.entries.keys()].filter((index) => {
-    conditions.enabled.load(codes, 0);
-    return mayHold(() => runEntry(conditions.enabled, index));
+  const enabled = conditions.indices.filter((index) => {
+    conditions.enabled.program.load(codes, 0);
+    return mayHold(() => conditions.enabled.holds(index));
   });
   if (enabled.length === 0) return [];
   const { successors, error } = enumerableSuccessors(spec, state);
@@ -60,10 +60,10 @@ export function fairSuccessors(
   };
   const fair = changing.filter((step) => {
     if (!isSelected(step.action)) return false;
-    const program = conditions.taken();
+    const { program, holds } = conditions.taken();
     program.load(codes, 0);
     program.loadNext(Int32Array.from(step.state, codeOf), 0);
-    return enabled.some((index) => runEntry(program, index) && !belongsToTwin(index, step));
+    return enabled.some((index) => holds(index) && !belongsToTwin(index, step));
   });
   if (fair.length === 0 && error !== undefined) throw error;
   return fair.length === 0 && successors.length === successorsMax ? undefined : fair;
@@ -105,12 +105,16 @@ function compileFairSteps({ specification }: LoadedSpec): Conditions {
     textOf: sourceText(texts),
   });
   const { fairness } = reader.readAssumptions(specification.fairness, 'implied');
-  const compile = (part: 'enabled' | 'taken'): Program =>
-    compileAtoms({ variables, atoms: fairness.map((each) => table.atoms[each[part]] as Atom) });
-  let taken: Program | undefined;
+  const compile = (part: 'enabled' | 'taken'): AtomFamilies =>
+    compileAtomFamilies({
+      variables,
+      atoms: fairness.map((each) => table.atoms[each[part]] as Atom),
+    });
+  let taken: AtomFamilies | undefined;
   const atoms = fairness.map((each) => table.atoms[each.taken] as Atom);
   const names: ReadonlySet<string>[] = [];
   return {
+    indices: [...fairness.keys()],
     enabled: compile('enabled'),
     taken: () => (taken ??= compile('taken')),
     namesIn: (index) => (names[index] ??= definitionsIn(atoms[index] as Atom)),

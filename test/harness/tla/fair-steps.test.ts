@@ -49,6 +49,20 @@ test('fairness under a constant condition applies if that holds', () => {
   expect(fairActions('Finish(2)', '1..2', '2 < 1 =>')).toEqual([]);
 });
 
+test.each([
+  ['\\A n \\in 1..2 :', 'Finish(n)', [1, 2]],
+  ['\\A n \\in 2..3 :', 'Finish(n)', [2]],
+  ['\\A n \\in 0..1 : LET m == n + 1 IN', 'Finish(m)', [1, 2]],
+  ['\\A n \\in 3..4, m \\in 2..2 :', 'Finish(n - m)', [1, 2]],
+  [
+    '\\A n \\in 3..4 : LET Fair(m) == WF_done(Finish(m)) IN Fair(n + 3) /\\ Fair(n - 3) /\\',
+    'FALSE',
+    [1],
+  ],
+])('each instance of quantified fairness has its own values: %s %s', (binder, action, values) => {
+  expect(fairActions(action, '1..2', binder)).toEqual(values.map((n) => ['Finish', n]));
+});
+
 test('fairness that depends on the initial state is named as not checked', () => {
   const undecided = (condition: string) =>
     clock('Finish(2)', 'Nat', `IF ${condition} THEN WF_done(Finish(1)) ELSE`).undecided;

@@ -165,8 +165,7 @@ function reproduce({ spec, config }: Target, { repeated }: Tools): string {
   return command('npx', 'lockstep', 'tlc', ...words);
 }
 
-/** Distributed TLC ends with its general error code after a violation that it does not name. */
+/** A distributed run has the general error code for an unnamed violation too, and for a crash. */
 function shown(result: CheckResult): ReturnType<typeof reported<CheckResult>> {
-  const isUnnamed = result.verdict === 'violation' && result.exitCode === exitCodes.tlcError;
-  return isUnnamed ? result : reported(result);
+  return result.exitCode === exitCodes.tlcError ? result : reported(result);
 }

@@ -50,8 +50,10 @@ export function verdictOf(exitCode: number): Verdict | 'error' {
 export function reported<Result extends CheckResult>(
   result: Result,
 ): Omit<Result, 'verdict'> & { readonly verdict: Verdict | 'error' } {
-  const isError = verdictOf(result.exitCode) === 'error' && !isAsExpected(result);
-  return isError ? { ...result, verdict: 'error' } : result;
+  // TLC gives an assumption without a value the code of a false one, but names no violation.
+  const hasNoValue = result.exitCode === exitCodes.assumption && result.violated === undefined;
+  const isError = hasNoValue || verdictOf(result.exitCode) === 'error';
+  return isError && !isAsExpected(result) ? { ...result, verdict: 'error' } : result;
 }
 
 /** The default exit code of a verdict. */

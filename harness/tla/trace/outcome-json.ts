@@ -68,8 +68,10 @@ export interface OutcomeJson {
 export function outcomeJson(variables: readonly string[], outcome: CheckOutcome): OutcomeJson {
   const { verdict, exitCode, distinct, generated, depth, seconds, violation, loop, limit } =
     outcome;
+  // An assumption without a value has the exit code of a false one.
+  const isError = verdictOfExitCode(exitCode) === 'error' || violation?.error !== undefined;
   return {
-    verdict: verdictOfExitCode(exitCode) === 'error' ? 'error' : verdict,
+    verdict: isError ? 'error' : verdict,
     exitCode,
     distinct,
     generated,

@@ -49,6 +49,7 @@ export const behaviour = fileStarting(
 /** The file of -userFile has no header, so its text must consist of TLA+ values. */
 export const printedValues: Evidence = fileStarting('the output of Print and PrintT', (text) => {
   const signs = text
+    .replace(/^AssertEq failed: .*/gm, '')
     .replace(/"(?:[^"\\\n]|\\.)*(?:"|\\?$)/g, '0')
     .replace(/\b(SUBSET|UNION) | \\\w* |\|->|->|:>|@@|\.\.|-(?=\d)/g, ',')
     .replace(/([[,]\s*[A-Za-z]\w*): /g, '$1,');

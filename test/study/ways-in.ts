@@ -1,5 +1,5 @@
 /** The front page, the search and the pages that are tested by name. site.test.ts runs it. */
-import { mkdtempSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, statSync, writeFileSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ideas } from '../../study/page/ideas.ts';
@@ -193,11 +193,12 @@ export function testWaysIn(site: Site): void {
       join(site.folder, `two-phase-commit.${ending}`),
     );
     const before = statSync(bugs).mtimeMs;
-    writeFileSync(data, '// another key\n');
+    const current = readFileSync(data, 'utf8');
+    writeFileSync(data, current.replace(/.*/, '// another key'));
     expect(
       await lockstep(['study', 'two-phase-commit', '--out', site.folder], process.cwd()),
     ).toMatchObject({ status: 0 });
     expect(statSync(bugs).mtimeMs).toBe(before);
-    expect(statSync(data).size).toBeGreaterThan(10_000);
+    expect(readFileSync(data, 'utf8').split('\n')[0]).toBe(current.split('\n')[0]);
   });
 }

@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { importCases } from './tidy/import-cases.ts';
 import { completeLock } from './tidy/lockfile.ts';
 import { actionsImplemented, specTags } from './tidy/naming.ts';
+import { pathsCase } from './tidy/paths.ts';
 import { purity } from './tidy/purity.ts';
 import {
   binaries,
@@ -41,6 +42,7 @@ Next == \\/ Switch
 
 const cases: readonly Case[] = [
   ...importCases,
+  pathsCase,
   {
     title: "declarations use the manual's words",
     rule: retiredNames,

@@ -1,5 +1,5 @@
 /** The front page, the search and the pages that are tested by name. site.test.ts runs it. */
-import { mkdtempSync, statSync, writeFileSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ideas } from '../../study/page/ideas.ts';

@@ -9,7 +9,7 @@ import type { StoredCorpus } from '../fuzz/stored-corpus.ts';
 import type { FuzzRound } from '../fuzz/tally.ts';
 import type { Model } from '../model/model.ts';
 import type { Feature } from '../replay/features.ts';
-import { type Account, type AccountKind, accountShortfalls } from '../result/accounts.ts';
+import type { Account, AccountKind } from '../result/accounts.ts';
 import type { FuzzCounts } from '../result/fuzz-result.ts';
 import type { Progress } from '../result/result.ts';
 import { type Auditor, Ledger } from '../run/ledger.ts';
@@ -69,11 +69,9 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
   const { counts, ledger } = fuzzer;
   let catchUpRuns = 2 * model.replay.histories;
   // Walks reach a deep predicate sooner than random histories do.
-  const lacksRuns = (): boolean =>
-    accountShortfalls(ledger.total().filter(({ kind }) => kind !== 'sometimes')).length > 0;
   const mustCatchUp = (): boolean =>
     Math.max(now / seconds, counts.events / events) > catchUpFrom &&
-    lacksRuns() &&
+    ledger.hasShortfalls('sometimes') &&
     catchUpRuns-- > 0;
   let isRestored = false;
   function* work(): Generator<void> {

@@ -136,8 +136,9 @@ export class Ledger {
     if (this.#isSearch && this.#probedRuns++ < probedRunsMax) this.#probe(run, model.replay);
   }
 
-  hasShortfalls(): boolean {
-    return accountShortfalls([...this.#entries.values()]).length > 0;
+  hasShortfalls(except?: AccountKind): boolean {
+    const entries = [...this.#entries.values()].filter(({ kind }) => kind !== except);
+    return accountShortfalls(entries).length > 0;
   }
 
   total(): readonly Account[] {

@@ -4,12 +4,13 @@
  */
 import type { NodeId, Protocol } from '../../../impl/protocol.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
+import { describeEvent } from '../../simulation/describe.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import { sameData } from '../../simulation/same.ts';
 import { nodeOf, withNode } from '../../simulation/step.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Failure } from '../result/result.ts';
-import { moduleStateFailure } from './run-twice.ts';
+import { codeFailure } from './run-twice.ts';
 
 /** The steps of a run, and the index of a restart among them. */
 export interface Restart {
@@ -33,8 +34,27 @@ export function checkRestart(restart: Restart, fresh: Protocol): Failure | undef
   if (differing === undefined) return undefined;
   // A program that compares an input with a constant by identity differs too, without any variable.
   if (firstDifference(life, withCopiedInputs(differing.before.protocol))) return undefined;
-  const { steps } = restart;
-  return moduleStateFailure(steps.slice(0, steps.indexOf(differing) + 1));
+  return failureOf(restart, life.slice(0, life.indexOf(differing) + 1));
+}
+
+const shownStepsMax = 12;
+
+/** `life` ends with the step that differs. */
+function failureOf({ steps, at }: Restart, life: readonly Applied[]): Failure {
+  const last = life.at(-1) as Applied;
+  const end = steps.indexOf(last);
+  const summary = `the code keeps state outside its nodes: if the modules of ${last.node} are loaded again at its restart (event ${at}), it acts differently at event ${end}, ${describeEvent(last.event)}`;
+  const report = [
+    `${summary}.`,
+    'Look for a module-level variable. It outlives a simulated crash, but not a real one.',
+    '',
+    `The last steps of ${last.node}:`,
+    ...life
+      .slice(-shownStepsMax)
+      .map((step) => `  ${steps.indexOf(step)}  ${describeEvent(step.event)}`),
+  ];
+  const events = steps.slice(0, end + 1).map(({ event }) => event);
+  return codeFailure(summary, report.join('\n'), events);
 }
 
 const handled: readonly string[] = ['restart', 'deliver', 'timer', 'sync', 'call', 'input'];

@@ -149,25 +149,12 @@ function difference(first: World, second: World): string | undefined {
 
 function failureOf(events: readonly Event[], when: string, what: string): Failure {
   const summary = `the code is not deterministic: a second run of the same events diverged: at ${when}, ${what}`;
-  return codeFailure(
-    summary,
-    'Look for a module-level variable, a clock or random numbers',
-    events,
-  );
+  const advice = 'Look for a module-level variable, a clock or random numbers';
+  return codeFailure(summary, reportOf(summary, advice, events), events);
 }
 
-/** The last of these steps is another one if its node's modules are loaded again at the restart. */
-export function moduleStateFailure(steps: readonly Applied[]): Failure {
-  const { node, event } = steps.at(-1) as Applied;
-  return codeFailure(
-    `the code keeps state outside its nodes: with its modules loaded again at the restart, ${node} acts differently at event ${steps.length - 1}, ${describeEvent(event)}`,
-    'Look for a module-level variable. It outlives a simulated crash, but not a real one',
-    steps.map((step) => step.event),
-  );
-}
-
-function codeFailure(summary: string, advice: string, events: readonly Event[]): Failure {
-  const report = reportOf(summary, advice, events);
+/** The code has given two results for the same events. */
+export function codeFailure(summary: string, report: string, events: readonly Event[]): Failure {
   const blame = {
     party: 'implementation',
     reason: 'a run must depend on its events alone',

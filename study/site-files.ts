@@ -13,7 +13,7 @@ const shared = new Map([
   ['study.js', /^var lockstepStudy=function\(\)\{/],
   ['search.js', /globalThis\.lockstepParts/],
   ['editor.js', /globalThis\.lockstepEditor=/],
-  ['study.css', /^(?=.*[},]\.stepper\b)(?=.*[},]\.stage\b).*\s*$/],
+  ['study.css', /^(?=.*\}\.verdict\{)(?=.*\}\.passage\{)(?=.*\}\.veil\{)/],
 ]);
 
 export function isSiteFile(name: string, text: string): boolean {

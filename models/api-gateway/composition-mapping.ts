@@ -94,6 +94,7 @@ const openAt = (world: World, gateway: string) =>
   stateOf<Gateway>(world, gateway)?.open ?? new Map<string, OpenCall>();
 
 export const compositionMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const open = settingsIn(world).gateways.flatMap((node) => [...openAt(world, node).values()]);
     return { open: new Set(open.map(openOf)), ...messagesOf(world.network.everSent).variables };

@@ -3,6 +3,7 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  orStutter,
   stutter,
   timeOf,
   type World,
@@ -98,6 +99,7 @@ function acceptedBy(world: World, gateway: string): ReadonlySet<unknown> {
 }
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const settings = settingsIn(world);
     const { gateways } = settings;
@@ -135,7 +137,8 @@ export const mapping = spec.mapping({
     deliver(context) {
       const { node, event, effects } = context;
       const message = event.message as Message;
-      if (message.type === 'View') return ['ReceiveView', node, viewOf(message.view)];
+      // The gateway may have this view already.
+      if (message.type === 'View') return orStutter(['ReceiveView', node, viewOf(message.view)]);
       if (message.type === 'FetchView' && effects.length > 0) return ['PublishView'];
       return message.type === 'Auth' ? committed(context, message.operation) : stutter;
     },
@@ -143,8 +146,9 @@ export const mapping = spec.mapping({
     call: stutter,
     timer: stutter,
     restart: stutter,
+    // A gateway without a view loses nothing.
     crash: ({ node, before }) =>
-      settingsIn(before).gateways.includes(node) ? ['CrashGateway', node] : stutter,
+      settingsIn(before).gateways.includes(node) ? orStutter(['CrashGateway', node]) : stutter,
     jump: ({ event, before }) =>
       ['auth', ...settingsIn(before).gateways].includes(event.node)
         ? ['Jump', event.node, event.offset]

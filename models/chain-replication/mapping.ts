@@ -12,6 +12,7 @@ import {
   type MappingContext,
   type NodeId,
   type NodeWorld,
+  orStutter,
   type SpecAction,
   stutter,
   type World,
@@ -26,11 +27,13 @@ import type {
 import { emptyServer, type Server } from '../../impl/chain-replication/server.ts';
 import { isQuery } from '../../impl/chain-replication/store.ts';
 import { cached } from '../lib/cached.ts';
+import { outcomeIn } from '../lib/step-io.ts';
 
 const masterName = 'master';
 
 export const mapping = defineMapping({
   module: 'Craq',
+  strict: true,
 
   abstraction: (world) => {
     const ofServer = <T>(pick: (server: Server, node: NodeWorld) => T) =>
@@ -65,7 +68,9 @@ export const mapping = defineMapping({
       const { type, server } = event.input as MasterInput;
       return [type === 'Failed' ? 'RemoveServer' : 'Retire', server];
     },
-    crash: ({ before, node }) => [isClient(before, node) ? 'CrashClient' : 'Crash', node],
+    // A client that has reserved no number loses nothing.
+    crash: ({ before, node }) =>
+      isClient(before, node) ? orStutter(['CrashClient', node]) : ['Crash', node],
     restart: ({ before, node }) => (isClient(before, node) ? stutter : ['Restart', node]),
     // `messages` only grows: a lost message is one that is not received. A connection loses nothing
     // but what a server had yet to send when it crashed.
@@ -74,9 +79,7 @@ export const mapping = defineMapping({
   },
 });
 
-/**
- * The action for the delivery of a message. A repeated reply changes nothing, and is a stuttering step.
- */
+/** The action for a delivery. A repeated update or `Retire` is only answered again. */
 function received(context: MappingContext, message: Message): Mapped {
   const { node, before } = context;
   const body = bodyOf(message, before);
@@ -84,7 +87,7 @@ function received(context: MappingContext, message: Message): Mapped {
     case 'Request':
       return isQuery(message.request.operation)
         ? queried(context, [requested(context, message), node, body])
-        : ['AcceptUpdate', node, body];
+        : orStutter(['AcceptUpdate', node, body]);
     case 'VersionQuery':
       return queried(context, ['ReceiveVersionQuery', node, body]);
     case 'VersionReply':
@@ -94,9 +97,10 @@ function received(context: MappingContext, message: Message): Mapped {
     case 'ReadReply':
       return ['ReceiveReply', node, body];
     case 'Configure':
+      if (isClient(before, node)) return stutter;
       return ['AdoptView', node, toConfiguration(message.config, before)];
     case 'Retire':
-      return ['ReceiveRetire', node, body];
+      return orStutter(['ReceiveRetire', node, body]);
     case 'Retired':
       return ['ReceiveRetired', body];
     case 'Register':
@@ -143,13 +147,14 @@ const actionOfTimer: Readonly<Record<string, string>> = {
   commit: 'Commit',
   acknowledge: 'Acknowledge',
   handOver: 'HandOver',
-  retry: 'Abandon',
 };
 
-function due({ node, before, after }: MappingContext, timer: string): Mapped {
+function due(context: MappingContext, timer: string): Mapped {
+  const { node, before, after } = context;
   const chainIn = (world: World) => stateOf<Master>(world, masterName).config.chain;
   const removed = chainIn(before).find((server) => !chainIn(after).includes(server));
   if (removed !== undefined) return ['RemoveServer', removed];
+  if (timer === 'retry' && outcomeIn(context) !== undefined) return ['Abandon', node];
   const action = actionOfTimer[timer];
   return action === undefined ? stutter : [action, node];
 }

@@ -6,6 +6,7 @@ import {
   defineSignature,
   type Effect,
   type MappedOf,
+  orStutter,
   setupOf,
   stutter,
   type World,
@@ -33,6 +34,7 @@ const spec = defineSignature({
 type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const { shards, specShards = shards } = setupOf<Setup>(world);
     const codeName = (shard: string) => shards[specShards.indexOf(shard)] as string;
@@ -111,7 +113,8 @@ function received(world: World, message: Message, effects: readonly Effect[]): M
       return types.includes('Answer') ? ['Reject', name, inSpec(world, message.shard)] : stutter;
     }
     case 'Request':
-      return types.includes('Result') ? ['Serve', nameOf(message)] : stutter;
+      // The call may have ended meanwhile, and its answer is then in no variable.
+      return types.includes('Result') ? orStutter(['Serve', nameOf(message)]) : stutter;
     case 'Result':
       return ['Result', nameOf(message), message.reply.type === 'ok'];
     default:

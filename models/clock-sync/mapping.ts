@@ -36,6 +36,7 @@ const spec = defineSignature({
 });
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { state, records = [] } = world.nodes.get(watched) ?? {};
     const clock = state as Clock | undefined;
@@ -55,7 +56,8 @@ export const mapping = spec.mapping({
   actions: {
     deliver(context) {
       const message = context.event.message as Message;
-      return message.type === 'TimeReply' ? ['ReceiveReply', replyOf(message)] : done(context);
+      if (message.type !== 'TimeReply') return done(context);
+      return context.node === watched ? ['ReceiveReply', replyOf(message)] : stutter;
     },
     timer: done,
     input: done,

@@ -7,6 +7,7 @@ import {
   defineSignature,
   type MappedOf,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -117,6 +118,7 @@ function storedOf(world: World, store: string): unknown {
 }
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { stores, proxies, mode } = clusterOf(world);
     const records = recordsOf<Config>(world, control);
@@ -176,6 +178,7 @@ function delivered(context: MappingContext, message: Message): MappedOf<typeof s
       return [['ReceiveSnapshot', node, response], ...deltasAfter(response.snapshot)];
     }
     case 'Delta':
-      return [['ReceiveDelta', node, message.version], ...deltasAfter(message)];
+      // A delta that arrives early is only buffered.
+      return [orStutter(['ReceiveDelta', node, message.version]), ...deltasAfter(message)];
   }
 }

@@ -39,13 +39,16 @@ function ofNode(action: 'Poll' | 'Crash' | 'Restart', world: World, node: string
 }
 
 export const scheduleMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => ({
     ...initialState(world.protocol),
     ...(world.clock && timersOf(world)),
   }),
   actions: {
     timer: ({ node, after }) =>
-      node === control ? ['WriteSnapshot'] : ofNode('Poll', after, node),
+      node === control && after.clock !== undefined
+        ? ['WriteSnapshot']
+        : ofNode('Poll', after, node),
     elapse: ({ event }) => ['Elapse', event.ticks],
     call: stutter,
     deliver: stutter,

@@ -8,6 +8,7 @@ import {
   keyOf,
   type MappedOf,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -60,6 +61,7 @@ type Action = ActionOf<typeof spec>;
 const watched = 'alice';
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const { flow, connection } = clientOf(world, watched);
     const { window, time: _, ...numbers } = flow;
@@ -76,21 +78,24 @@ export const mapping = spec.mapping({
   },
 
   actions: {
-    call: ({ before, after }) => {
+    call: ({ before, after, node }) => {
+      if (node !== watched) return stutter;
       const [from, to] = [clientOf(before, watched).flow, clientOf(after, watched).flow];
       return [['Write', to.written - from.written], ...sendsFrom(from.sent, to)];
     },
     timer: ({ before, after, node, event }) => {
-      if (node === 'server') return ['Discard'];
-      if (event.timer === 'idle') return ['IdleRestart'];
+      // There may be no packets of this connection to discard, and no window to reduce.
+      if (node === 'server') return orStutter(['Discard']);
+      if (node !== watched) return stutter;
+      if (event.timer === 'idle') return orStutter(['IdleRestart']);
       const [from, to] = [clientOf(before, watched).flow, clientOf(after, watched).flow];
       return [['Rto'], ...sendsFrom(from.acked + 1, to)];
     },
     deliver: arrived,
     drop: disturbed,
     duplicate: disturbed,
-    input: () => ['BeginAnew'],
-    crash: () => ['BeginAnew'],
+    input: ended,
+    crash: ended,
     restart: stutter,
   },
 });
@@ -101,13 +106,22 @@ export function clientOf({ nodes, protocol }: World, name: string): Client {
   return state as Client;
 }
 
-/** The packets and ACKs in flight of the watched connection. */
-function channelsIn(world: World) {
+function ended({ node }: MappingContext): Mapped {
+  return node === watched ? ['BeginAnew'] : stutter;
+}
+
+/** The test for packets and ACKs of the watched connection. */
+function isWatchedIn(world: World): (message: Packet | Ack) => boolean {
   const { flow, connection } = clientOf(world, watched);
-  const isOurs = (one: Packet | Ack) =>
+  return (one) =>
     flow.written > 0 &&
     one.connection === connection &&
     (one.type === 'Ack' ? one.dest : one.sender) === watched;
+}
+
+/** The packets and ACKs in flight of the watched connection. */
+function channelsIn(world: World) {
+  const isOurs = isWatchedIn(world);
   const all = (world.network.inFlight as readonly Message[]).filter(isOurs);
   const packets = all.filter((one): one is Packet => one.type === 'Packet');
   const gateway = world.nodes.get('gateway')?.state as Gateway;
@@ -125,6 +139,7 @@ function channelsIn(world: World) {
 const answerOf = ({ acked, marked }: Ack) => ({ acked, marked });
 
 function disturbed({ event, after }: MappingContext<LossOrCopy>): Mapped {
+  if (!isWatchedIn(after)(event.message as Message)) return stutter;
   const { data, acks } = channelsIn(after);
   return event.message.type === 'Ack' ? ['DisturbAcks', acks] : ['DisturbData', data];
 }
@@ -138,11 +153,12 @@ function arrived(context: MappingContext<Extract<MappingContext['event'], { type
   const { before, after } = context;
   const message = context.event.message as Message;
   const { data, queue, acks } = channelsIn(before);
+  // Only a packet of another connection shortens the watched sender's part of the queue.
+  if (!isWatchedIn(before)(message))
+    return channelsIn(after).queue.length < queue.length ? [['PushOut'] as const] : [];
   if (message.type === 'Ack')
     return [...overtaken('DisturbAcks', acks, answerOf(message)), ...reaction(before, after)];
   if (message.dest === 'server') return [['Receive'] as const];
-  // Only a packet of another sender shortens the watched sender's part of the queue.
-  if (channelsIn(after).queue.length < queue.length) return [['PushOut'] as const];
   return [...overtaken('DisturbData', data, message.number), queued(before, after)];
 }
 

@@ -48,6 +48,7 @@ function steps(context: MappingContext): Actions {
 }
 
 export const samplingMapping = spec.mapping({
+  strict: true,
   hidden: ['resent'],
   abstraction(world) {
     const { sent = 0, recover = 0, acked = 0, time } = flowOf(world) ?? {};

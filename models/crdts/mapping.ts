@@ -17,6 +17,7 @@ import {
 import type { DataMessage, DiskRecord } from '../../impl/crdts/message.ts';
 import type { Durable, Replica, Update } from '../../impl/crdts/replica.ts';
 import type { Operation, ReplicaInput } from '../../impl/crdts/replica-program.ts';
+import { outcomeIn } from '../lib/step-io.ts';
 import {
   bufferOf,
   durableOf,
@@ -32,6 +33,7 @@ import { settingOf } from './scopes.ts';
 
 export const mapping = defineMapping({
   module: 'CrdtCore',
+  strict: true,
 
   abstraction: (world) => {
     const { schema, restoresMax } = settingOf(world);
@@ -69,7 +71,8 @@ export const mapping = defineMapping({
     timer: due,
     call: (context) => {
       const operation = context.event.operation as Operation;
-      return operation.type === 'read' ? stutter : updated(context, operation);
+      const isRefused = outcomeIn(context)?.type === 'fail';
+      return operation.type === 'read' || isRefused ? stutter : updated(context, operation);
     },
     input: (context) => {
       const input = context.event.input as ReplicaInput;

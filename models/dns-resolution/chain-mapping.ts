@@ -65,6 +65,7 @@ function steps(context: MappingContext): Actions {
 }
 
 export const chainMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => ({
     chain: new Map(
       fixed.stubs.map((stub) => [stub, chainOf(world, stub).map((one) => recordOf(world, one))]),

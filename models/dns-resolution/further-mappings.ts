@@ -3,6 +3,7 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -23,7 +24,7 @@ import { emptyZone, type ZoneData } from '../../impl/dns-resolution/zone.ts';
 import { cached } from '../lib/cached.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { recoveredState } from '../lib/recovered-state.ts';
-import { messageReaders } from '../lib/step-io.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { followed, resolverOf, stateOf, typedName } from './setup.ts';
 
 const { received } = messageReaders<Message>();
@@ -93,6 +94,7 @@ function lookupActions(context: MappingContext): readonly LookupAction[] {
 }
 
 export const lookupMapping = lookupSpec.mapping({
+  strict: true,
   abstraction(world) {
     const lookup = lookupIn(world);
     if (lookup === undefined)
@@ -122,6 +124,9 @@ export const lookupMapping = lookupSpec.mapping({
 
 const changesAt = ({ nodes }: World) => (nodes.get('ns')?.records ?? []) as readonly Published[];
 
+const isPublished = (context: MappingContext): boolean =>
+  context.node === 'ns' && outcomeIn(context)?.type !== 'fail';
+
 const logOf = cached((changes: readonly Published[]) =>
   changes.map(({ name }) => changes.findIndex((first) => first.name === name) + 1),
 );
@@ -147,6 +152,7 @@ export const transferMapping = defineSignature({
   variables: ['log', 'staged', 'served', 'waiting', 'batches'],
   actions: { Publish: ['name'], Refresh: [], Transfer: [], Load: [], Expire: [], Crash: [] },
 }).mapping({
+  strict: true,
   abstraction(world) {
     const secondary = stateOf<Secondary>(world, 'ns2');
     // FIFO links keep only the messages in flight.
@@ -166,17 +172,21 @@ export const transferMapping = defineSignature({
     };
   },
   actions: {
-    call: ({ after }) => ['Publish', logOf(changesAt(after)).at(-1) ?? 0],
+    call: (context) =>
+      isPublished(context) ? ['Publish', logOf(changesAt(context.after)).at(-1) ?? 0] : stutter,
     deliver(context) {
-      if (context.node === 'ns') return ['Transfer'];
-      if (stateOf(context.after, 'ns2') === undefined) return stutter;
-      if (received(context, 'Question')) return ['Expire'];
+      // The answer to a request that the secondary has given up is in no variable.
+      if (context.node === 'ns')
+        return received(context, 'Refresh')?.source === 'ns2' ? orStutter(['Transfer']) : stutter;
+      if (context.node !== 'ns2' || stateOf(context.after, 'ns2') === undefined) return stutter;
+      // A question finds the copy expired if it precedes an overdue timer.
+      if (received(context, 'Question')) return orStutter(['Expire']);
       // At `refreshesMax` a batch that needs a further request is discarded, as it is by a retry.
       const isIgnored = stateOf(context.before, 'ns2') === stateOf(context.after, 'ns2');
       return [received(context, 'Transfer') && !isIgnored ? 'Load' : 'Refresh'];
     },
-    timer({ event, after }) {
-      if (stateOf(after, 'ns2') === undefined) return stutter;
+    timer({ event, node, after }) {
+      if (node !== 'ns2' || stateOf(after, 'ns2') === undefined) return stutter;
       return [event.timer === 'expire' ? 'Expire' : 'Refresh'];
     },
     crash: ({ node }) => (node === 'ns2' ? ['Crash'] : stutter),
@@ -202,6 +212,7 @@ export const typesMapping = defineSignature({
   variables: ['present', 'response'],
   actions: { Publish: ['type'], Delete: ['types'], Answer: ['type'] },
 }).mapping({
+  strict: true,
   abstraction(world) {
     const records = primaryIn(world).served.names.get(typedName) ?? [];
     const results = records.map(({ content }) => resultOf(content));
@@ -209,14 +220,18 @@ export const typesMapping = defineSignature({
     return { present, response: responseIn(world) };
   },
   actions: {
-    call({ event }) {
-      const { content } = event.operation as Partial<Published>;
-      if (content === undefined) return stutter;
+    call(context) {
+      const { name, content } = context.event.operation as Published;
+      if (!isPublished(context) || name !== typedName) return stutter;
       if (content.type === 'none') return ['Delete', new Set([...recordTypes, 'CNAME'])];
       if (content.type === 'nodata') return ['Delete', new Set([content.value])];
       return ['Publish', resultOf(content)];
     },
-    deliver: (context) => ['Answer', received(context, 'Question')?.recordType ?? 'A'],
+    deliver(context) {
+      const question = received(context, 'Question');
+      if (context.node !== 'ns' || question?.name !== typedName) return stutter;
+      return ['Answer', question.recordType ?? 'A'];
+    },
     crash: stutter,
   },
 });

@@ -55,6 +55,7 @@ const delegationIn = (resolver?: Resolver) => resolver?.cache.entries.get(keyOfZ
 const lookupIn = (world: World) => resolverOf(world)?.lookups.get(key);
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const resolver = resolverOf(world);
     const entry = answerIn(resolver);

@@ -68,6 +68,7 @@ function steps(context: MappingContext): readonly Action[] {
 }
 
 export const responseMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const [query, record] = [queryIn(world), cachedIn(world)];
     return {

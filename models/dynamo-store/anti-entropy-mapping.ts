@@ -40,6 +40,7 @@ type SyncMessage = MessageOf<'Compare' | 'Equal' | 'Leaf'>;
 type Row = readonly [key: string, entry: Entry];
 
 export const antiEntropy = spec.mapping({
+  strict: true,
   abstraction(world) {
     const owners = replicasOf(world);
     const replicas = owners.map((name) => [name, replicaAt(world, { name, owners })] as const);

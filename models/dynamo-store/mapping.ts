@@ -8,6 +8,7 @@ import {
   type MappingContext,
   type NodeId,
   type NodeWorld,
+  orStutter,
   stutter,
 } from 'lockstep/model';
 import type { Client } from '../../impl/dynamo-store/client.ts';
@@ -40,6 +41,7 @@ const spec = defineSignature({
 type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const projection = projectionOf(world);
     const { operations } = projection;
@@ -130,7 +132,8 @@ function received(context: MappingContext, message: Message): Mapped {
     case 'Store':
       return ['Store', node, projection.knowledge(message.known)];
     case 'Hint':
-      return ['KeepHint', message.replica, projection.knowledge(message.known)];
+      // A copy that arrives after the handoff is acknowledged, but not kept again.
+      return orStutter(['KeepHint', message.replica, projection.knowledge(message.known)]);
     case 'Stored':
     case 'Hinted':
     case 'Written':

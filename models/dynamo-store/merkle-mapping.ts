@@ -60,6 +60,7 @@ const emptyView: View = { tree: Array(keysMax).fill(nothing), common: none, dele
 const [views, constants] = [createCache(), createCache()];
 
 export const merkleSync = spec.mapping({
+  strict: true,
   hidden: ['roots'],
   abstraction(world) {
     const owners = replicasOf(world);

@@ -47,6 +47,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const rangeQuery = spec.mapping({
+  strict: true,
   hidden: ['expected'],
   abstraction(world) {
     const of = (names: readonly NodeId[], pick: (name: NodeId) => unknown) =>

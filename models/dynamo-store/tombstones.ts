@@ -27,6 +27,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const tombstones = spec.mapping({
+  strict: true,
   abstraction(world) {
     const projection = projectionOf(world);
     const ofEach = (value: (replica: NodeId) => unknown) =>

@@ -67,6 +67,7 @@ const zero = clocksAt(0);
 const none: ReadonlySet<never> = new Set();
 
 export const clocksMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const since = new Map(sessionsOf(world).map((name) => [name, zero]));
     const pending = new Map<string, ReadonlySet<unknown>>(

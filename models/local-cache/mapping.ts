@@ -3,6 +3,7 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  orStutter,
   setupOf,
   stutter,
   timeOf,
@@ -152,6 +153,7 @@ function abstraction(world: World) {
 }
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction,
   actions: {
     deliver: actionsOf,
@@ -206,7 +208,8 @@ function atDatabase(
     return writes.map(([key, value]) => ['WriteElsewhere', keyOf(after, key), numberOf(value)]);
   }
   const id = trafficOf(before).idOf('number' in message ? message.number : undefined);
-  return [[message.type === 'Load' ? 'ReadRow' : 'Commit', id]];
+  // A batch that arrives again is only acknowledged.
+  return [message.type === 'Load' ? ['ReadRow', id] : orStutter(['Commit', id])];
 }
 
 function received(before: World, whole: World, message: Message | undefined): readonly Action[] {
@@ -224,8 +227,15 @@ function received(before: World, whole: World, message: Message | undefined): re
   const { source, operation } = message;
   const key = keyOf(before, operation.key);
   if (operation.type === 'invalidate') return [['Invalidate', key]];
-  if (operation.type !== 'get')
-    return [['Put', key, operation.type === 'put' ? operation.value : 0]];
+  const { policy, dirtyMax } = setupOf<Setup>(before).settings;
+  const { dirty, batch } = processIn(before) as Process;
+  if (operation.type !== 'get') {
+    const isRefused = !dirty.has(operation.key) && dirty.size >= dirtyMax;
+    return isRefused ? [] : [['Put', key, operation.type === 'put' ? operation.value : 0]];
+  }
+  // The specification has no action for a read that is answered from a pending write.
+  const isPending = dirty.has(operation.key) || batch?.writes.has(operation.key);
+  if (policy === 'write-back' && isPending) return [];
   if (processIn(whole)?.cache.links.has(operation.key)) return [['Hit', key]];
   const isLoading = processIn(before)?.current.has(operation.key);
   return [[isLoading ? 'Coalesce' : 'StartLoad', source, key]];

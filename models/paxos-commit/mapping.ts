@@ -12,6 +12,7 @@ import {
   type MappingContext,
   type NodeId,
   type NodeWorld,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -59,6 +60,7 @@ export function mappingFor(transactions: readonly Transaction[]) {
     return found;
   };
   return spec.mapping({
+    strict: true,
     abstraction: (world) => {
       const { participants, acceptors, client } = of(world);
       const ofAcceptor = <T>(pick: (records: readonly AcceptorRecord[], rm: NodeId) => T) =>
@@ -90,13 +92,14 @@ function isIn({ nodes }: World): (name: NodeId) => boolean {
   return (name) => nodes.has(name);
 }
 
+/** An acceptor answers an old or repeated ballot without a record. */
 function received(context: MappingContext, message: Message): Mapped {
   const { node } = context;
   switch (message.type) {
     case 'Phase1a':
-      return ['Promise', node, message.rm, message.ballot];
+      return orStutter(['Promise', node, message.rm, message.ballot]);
     case 'Phase2a':
-      return ['Accept', node, message.rm, message.ballot, message.vote];
+      return orStutter(['Accept', node, message.rm, message.ballot, message.vote]);
     default:
       return named(context);
   }
@@ -120,10 +123,11 @@ function nameOf(node: NodeId, effect: Effect): SpecAction | undefined {
       return ['BeginBallot', message.ballot, message.rm];
     case 'Phase2a':
       return message.ballot === 0 ? undefined : ['Propose', message.ballot, message.rm];
+    // A decision is repeated on request, and by every further leader.
     case 'Commit':
-      return ['DecideCommit'];
+      return orStutter(['DecideCommit']);
     case 'Abort':
-      return ['DecideAbort'];
+      return orStutter(['DecideAbort']);
     default:
       return undefined;
   }

@@ -12,6 +12,7 @@ import {
   type MappedOf,
   type MappingContext,
   type NodeId,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -40,6 +41,7 @@ type SpecAction = ActionOf<typeof spec>;
 type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const { begun, proposed, reported } = viewOf(world);
     const ofAcceptors = <T>(pick: (own: Reported) => T) =>
@@ -113,7 +115,8 @@ function actionsOfMessage(before: World, after: World, message: Message): readon
     case 'Accept':
       return [['Propose', ballot]];
     case 'Accepted':
-      return [['Accept', source, ballot]];
+      // A confirmation repeats a vote that may have been reported.
+      return [orStutter(['Accept', source, ballot])];
     case 'Promise': {
       const last = message.last.ballot.round > 0 ? ballotNumber(message.last.ballot) : undefined;
       // The acceptor may have accepted that, and crashed before it replied.

@@ -9,6 +9,7 @@ import {
   defineSignature,
   type MappingContext,
   type NodeId,
+  orStutter,
   type World,
 } from 'lockstep/model';
 import { type BlockTaken, blockSize } from '../../impl/lib/client/request-numbers.ts';
@@ -41,6 +42,7 @@ type SpecAction = ActionOf<typeof spec>;
 type NodeRecord = AcceptorRecord | BlockTaken;
 
 export const removalMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const states = acceptorsOf(world).map((a) => stateOf(world, a));
     const ballots = (pick: (state: Acceptor) => Ballot | undefined) =>
@@ -74,7 +76,8 @@ export const removalMapping = spec.mapping({
       ...delivered(context),
       ...(context.after.nodes.get(context.node)?.up ? raised(context) : []),
     ],
-    loseDisk: ({ node }) => ['LoseDisk', node],
+    // An acceptor that has never replied is not in the specification yet.
+    loseDisk: ({ node }) => orStutter(['LoseDisk', node]),
     crash: raised,
   },
 });
@@ -100,8 +103,9 @@ function delivered({ before, after, node, effects }: MappingContext): readonly S
     if (message?.key !== key) return [];
     const ballot = numberOf(before, message.ballot);
     if (message.type === 'Remove') return [['Announce', ballot]];
+    // A confirmation may repeat a report.
     return message.type === 'Accepted' || message.type === 'Absent'
-      ? [['Report', node, ballot]]
+      ? [orStutter(['Report', node, ballot])]
       : [];
   });
   return actions[0]?.[0] === 'Announce' ? actions.slice(0, 1) : [...earlier, ...actions];

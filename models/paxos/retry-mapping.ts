@@ -3,6 +3,7 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -42,13 +43,15 @@ function step(context: MappingContext): SpecAction | typeof stutter {
   if (refusal !== undefined && isSame(refusal.ballot, was.attempt.ballot))
     return ['Refuse', watched, round, priority];
   if (isTimer(context, 'retry')) return ['TimeOut', watched];
-  return received(context, 'Promise') === undefined ? stutter : ['Propose', watched];
+  // Only the promise that completes a quorum leads to a proposal.
+  return received(context, 'Promise') === undefined ? stutter : orStutter(['Propose', watched]);
 }
 
 const crash = ({ node }: MappingContext): SpecAction | typeof stutter =>
   node === watched ? ['Crash', watched] : stutter;
 
 export const retryMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { round = 0, attempt } = clientIn(world) ?? {};
     const { phase, timeouts = 0, cause = 'call', givesWay = false } = attempt ?? {};

@@ -68,6 +68,7 @@ const stepOf = (context: MappingContext): MappedOf<typeof spec> =>
   isSingleDecree(context.before) ? actionOf(context) : stutter;
 
 export const singleDecreeMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const lastRecords = acceptorsOf(world).map(
       (node) => [node, recordsOf<AcceptorRecord>(world, node).at(-1)] as const,

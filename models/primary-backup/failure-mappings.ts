@@ -111,6 +111,7 @@ function diskSteps(context: MappingContext): readonly ActionOf<typeof lostDisk>[
 }
 
 const lostDiskMapping = lostDisk.mapping({
+  strict: true,
   abstraction(world) {
     const replicas = replicasOf(world);
     return {
@@ -168,6 +169,7 @@ function detectorSteps(context: MappingContext): readonly ActionOf<typeof checkQ
 }
 
 const checkQuorumMapping = checkQuorum.mapping({
+  strict: true,
   abstraction: (world) => ({
     ...abstraction(world),
     stalls: new Set(sent(world, 'Stalled').map(({ epoch }) => epoch)),

@@ -75,6 +75,7 @@ export const abstraction = cached((world: World) => {
 });
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction,
   actions: {
     deliver: actionsIn,

@@ -8,6 +8,7 @@ import {
   type Program,
   type Protocol,
   type RefineScopeDefinition,
+  stutter,
 } from 'lockstep/model';
 import {
   emptyPlacement,
@@ -90,6 +91,7 @@ function placer(options: Options): Program<Placement, never, never, never, Decis
 function mappingOf(options: Options): Mapping {
   const shards = nodeNames('s', options.shards);
   return spec.mapping({
+    strict: true,
     abstraction({ nodes }) {
       const placement = nodes.get('placer')?.state as Placement | undefined;
       return {
@@ -99,7 +101,8 @@ function mappingOf(options: Options): Mapping {
       };
     },
     actions: {
-      input({ event }) {
+      input({ event, node }) {
+        if (node !== 'placer') return stutter;
         const one = event.input as Decision;
         if (one[0] === 'Place') return ['Place', one[1], byZone(one[2]), one[3]] as const;
         return one as ActionOf<typeof spec>;

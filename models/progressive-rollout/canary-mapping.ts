@@ -47,6 +47,7 @@ function actionOf({ node, event, before, after }: MappingContext): MappedOf<type
 const noPages = { served: 0, failed: 0 };
 
 export const canaryMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const state = world.nodes.get('orchestrator')?.state as Orchestrator | undefined;
     return {

@@ -51,6 +51,9 @@ interface Scale {
   readonly shares: readonly number[];
 }
 
+const each = <T>(names: readonly NodeId[], of: (name: NodeId) => T) =>
+  new Map(names.map((name) => [name, of(name)]));
+
 export function flagMapping({ users, shares }: Scale): Model['mapping'] {
   const inShares = (percent = 0) => shares.indexOf(percent);
   const stands = (world: World, board: BoardName) => {
@@ -108,9 +111,8 @@ export function flagMapping({ users, shares }: Scale): Model['mapping'] {
   }
 
   return spec.mapping({
+    strict: true,
     abstraction(world) {
-      const each = <T>(names: readonly NodeId[], of: (name: NodeId) => T) =>
-        new Map(names.map((name) => [name, of(name)]));
       return {
         stands: { share: stands(world, 'share'), switch: stands(world, 'switch') },
         knows: each(hostsOf(world), (host) => knows(world, host)),

@@ -3,6 +3,7 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -46,7 +47,9 @@ function healthSteps({ node, event, before, after }: MappingContext): Actions {
 }
 
 const steps = (context: MappingContext): Actions => [
-  ...taken(context).map(() => ['RolloutStep'] as const),
+  ...taken(context).map(([name]) =>
+    name === 'Report' ? orStutter(['RolloutStep']) : (['RolloutStep'] as const),
+  ),
   ...healthSteps(context),
 ];
 
@@ -58,6 +61,7 @@ function restart({ node, after, effects }: MappingContext): Actions {
 }
 
 export const healthMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const state = world.nodes.get('orchestrator')?.state as Orchestrator | undefined;
     const hosts = hostsOf(world);

@@ -7,6 +7,7 @@ import {
   defineSignature,
   type MappingContext,
   type NodeId,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -72,6 +73,7 @@ export const abstraction = cached((world: World) => {
 });
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction,
   actions: {
     deliver: taken,
@@ -86,7 +88,9 @@ export const mapping = spec.mapping({
 export function taken(context: MappingContext): readonly Action[] {
   const { node, effects, event } = context;
   return effects.flatMap((effect): readonly Action[] => {
-    if (effect.kind === 'send' && effect.message.type === 'Report') return [['Report', node]];
+    // The report for a probe of an earlier phase is in no variable.
+    if (effect.kind === 'send' && effect.message.type === 'Report')
+      return [orStutter(['Report', node])];
     if (effect.kind !== 'persist') return [];
     if (node === 'orchestrator') return [decided(context, effect.record as Plan)];
     if (!hostsOf(context.before).includes(node)) return [];

@@ -45,6 +45,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction,
   actions: {
     deliver: actionsOf,
@@ -52,7 +53,8 @@ export const mapping = spec.mapping({
     input: actionsOf,
     sync: actionsOf,
     crash: ({ before, node }) => (before.protocol.clients.includes(node) ? [] : ['Crash', node]),
-    restart: ({ node }) => ['Survive', node],
+    restart: ({ before, node }) =>
+      before.protocol.clients.includes(node) ? [] : ['Survive', node],
   },
 });
 

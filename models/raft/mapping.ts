@@ -9,12 +9,14 @@ import {
 import type { Message } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node/node-state.ts';
 import type { Durable } from '../../impl/raft/server.ts';
+import { outcomeIn } from '../lib/step-io.ts';
 import { abstraction, bodyOf, durableOn, nodeOf, plain, readOf, viewOf } from './abstraction.ts';
 import { announced, observedSteps } from './observed-steps.ts';
 import { compacted, survivors } from './survival-mapping.ts';
 
 export const mapping = defineMapping({
   module: 'Raft',
+  strict: true,
   abstraction,
   actions: {
     deliver: (context) => {
@@ -25,10 +27,10 @@ export const mapping = defineMapping({
       if (message.type === 'SessionExpired') return ['Abandon', context.node];
       return released(context);
     },
-    timer: (context) =>
-      context.before.protocol.clients.includes(context.node)
-        ? ['Abandon', context.node]
-        : released(context),
+    timer: (context) => {
+      if (!context.before.protocol.clients.includes(context.node)) return released(context);
+      return outcomeIn(context) === undefined ? stutter : ['Abandon', context.node];
+    },
     input: released,
     sync: (context) =>
       (context.event.outcome ?? 'ok') === 'ok' ? synced(context) : crashed(context),

@@ -32,6 +32,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const sessionMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { servers, clients } = settingOf(world);
     const openedBy = (name: NodeId) =>

@@ -14,6 +14,7 @@ const spec = defineSignature({
 type SpecAction = ActionOf<typeof spec>;
 
 export const transferMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => ({
     chunks: chunksIn(world),
     held: new Map(settingOf(world).servers.map((name) => [name, heldBy(world, name)])),

@@ -3,12 +3,15 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
 import type { Backlog } from '../../impl/range-partitioning/backlog.ts';
+import type { Message } from '../../impl/range-partitioning/message.ts';
 import { rangeAt } from '../../impl/range-partitioning/shard-map.ts';
 import type { Server } from '../../impl/range-partitioning/shards.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { x } from './projection.ts';
 
 const spec = defineSignature({
@@ -19,6 +22,7 @@ const spec = defineSignature({
 type Actions = readonly ActionOf<typeof spec>[];
 
 const owner = 's1';
+const { received } = messageReaders<Message>();
 
 /** The move, until its fence. */
 function moveIn({ nodes }: World): (Backlog & { readonly epoch: number }) | undefined {
@@ -29,20 +33,24 @@ function moveIn({ nodes }: World): (Backlog & { readonly epoch: number }) | unde
   return backlog && { ...backlog, epoch };
 }
 
-function steps({ node, event, before, after }: MappingContext): Actions {
+function steps(context: MappingContext): Actions {
+  const { node, event, before, after } = context;
   if (node !== owner || !after.nodes.get(owner)?.up) return [];
   const [was, is] = [moveIn(before), moveIn(after)];
-  if (was !== undefined && event.type === 'timer') return [['Fence']];
-  if (was !== undefined && event.type === 'deliver' && event.message.type === 'Copied') {
+  // A timer may only repeat the copy, or belong to another range.
+  if (was !== undefined && event.type === 'timer') return [orStutter(['Fence'])];
+  if (was !== undefined && received(context, 'Copied')?.epoch === was.epoch) {
     const isSamePass = is?.pass === was.pass;
     return [['Acknowledge', isSamePass ? is.written.size : (is?.pass.length ?? 0)]];
   }
-  if (is !== undefined && is.epoch === was?.epoch) return [['Write', is.written.size]];
+  if (is !== undefined && is.epoch === was?.epoch)
+    return is.written.size === was.written.size ? [] : [['Write', is.written.size]];
   const closed: Actions = was === undefined ? [] : [['Close']];
   return is === undefined ? closed : [...closed, ['Start', is.pass.length]];
 }
 
 export const catchUpMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const move = moveIn(world);
     return {

@@ -4,6 +4,7 @@ import {
   defineSignature,
   type MappedOf,
   type MappingContext,
+  orStutter,
   stutter,
 } from 'lockstep/model';
 import type { Command } from '../../impl/range-partitioning/map-service.ts';
@@ -45,6 +46,7 @@ type Action = ActionOf<typeof spec>;
 type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const versions = versionsOf(world);
     const servers = serversOf(world).map((name) => [name, serverOf(world, name)] as const);
@@ -80,7 +82,8 @@ function actionsOf(context: MappingContext): Mapped {
   const versions = versionsOf(after);
   return effects.flatMap((effect): readonly Action[] => {
     if (effect.kind === 'persist') {
-      if (node === service) return [decided(context)];
+      // The decision may be about another range.
+      if (node === service) return [orStutter(decided(context))];
       return after.protocol.clients.includes(node)
         ? []
         : written(context, effect.record as ServerRecord);
@@ -104,7 +107,8 @@ function decided({ event }: MappingContext): Action {
 
 function written({ event, after, node }: MappingContext, record: ServerRecord): readonly Action[] {
   const versions = versionsOf(after);
-  if (record.type === 'map') return [['Hear', node, numberAt(versions, record.map)]];
+  // The new map may differ only in other ranges.
+  if (record.type === 'map') return [orStutter(['Hear', node, numberAt(versions, record.map)])];
   if (record.type === 'fenced') return epochAt(versions, record.epoch).map(() => ['Fence', node]);
   if (event.type !== 'deliver' || !record.entries.some(([name]) => name === keyName(x))) return [];
   const message = event.message as Message;

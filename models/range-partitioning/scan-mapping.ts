@@ -79,6 +79,7 @@ function stateOfScan(world: World, client: string): object {
 }
 
 export const scanMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const { clients } = world.protocol;
     const all = sent(world, 'Page');

@@ -78,6 +78,7 @@ export function splitMergeMapping(keysOf: (world: World) => Keys, loaded: Keys =
   const rule = (context: MappingContext): readonly Action[] =>
     actionsOf(context, keysOf(context.after));
   return spec.mapping({
+    strict: true,
     abstraction: (world) => {
       const [keys, maps, names] = [keysOf(world), mapsOf(world), serversOf(world)];
       const disks = names.map((name) => recordsOf<ServerRecord>(world, name));

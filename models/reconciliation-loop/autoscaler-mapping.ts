@@ -3,6 +3,7 @@ import {
   defineSignature,
   type MappedOf,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -73,6 +74,7 @@ const writesOf = cached(
 );
 
 export const autoscalerMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => ({
     history: historyIn(world),
     ready: readyIn(world),
@@ -86,14 +88,14 @@ export const autoscalerMapping = spec.mapping({
     deliver(context) {
       const { node, after, event } = context;
       if (node === api) return stored(context, event.message as Message);
-      return node === autoscaler && stateOf(after, node) ? ['Observe', viewIn(after)] : stutter;
+      return node === autoscaler && stateOf(after, node) ? observed(after) : stutter;
     },
     input(context) {
       const { node, after, event, effects } = context;
       if (node === api) return stored(context, event.input as Message);
       if (node !== autoscaler || (effects.length === 0 && !stateOf(after, node))) return stutter;
       const given = event.input as Metrics | Message;
-      if (given.type !== 'metrics') return ['Observe', viewIn(after)];
+      if (given.type !== 'metrics') return observed(after);
       if (given.name !== scaledName(clusterOf(after))) return stutter;
       return ['ScaleDecision', given.usage.reduce((sum, one) => sum + one, 0)];
     },
@@ -103,6 +105,11 @@ export const autoscalerMapping = spec.mapping({
     crash: ({ node }) => (node === autoscaler ? ['Crash'] : stutter),
   },
 });
+
+/** Events may be repeated, or be about other objects. */
+function observed(after: World): MappedOf<typeof spec> {
+  return orStutter(['Observe', viewIn(after)]);
+}
 
 function stored({ before, after }: MappingContext, message: Message): MappedOf<typeof spec> {
   if (readyIn(after) !== readyIn(before)) return ['ChangeReady', readyIn(after)];

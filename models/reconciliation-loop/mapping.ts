@@ -4,6 +4,7 @@ import {
   defineSignature,
   type MappedOf,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -84,6 +85,7 @@ const writesOf = cached((messages: readonly Message[], world) => {
 });
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const cacheOf = (node: string) => stateOf<Informer>(world, node)?.cache ?? noObjects;
     const nodes = nodesOf(world);
@@ -125,7 +127,8 @@ function observed(context: MappingContext, message: Message): readonly Action[] 
   const to = message.type === 'Events' ? message.after + message.changes.length : message.revision;
   const isNext = to === (stateOf(before, node) as Informer).cache.revision + 1;
   return [
-    isNext ? ['WatchEvent', node] : ['Resync', node, to],
+    // Events that are repeated, or follow a gap, leave the cache as it is.
+    isNext ? ['WatchEvent', node] : orStutter(['Resync', node, to]),
     ...writes.map(({ name }): Action => ['Reconcile', node, nameOf(name, after)]),
   ];
 }

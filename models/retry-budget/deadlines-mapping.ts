@@ -23,6 +23,7 @@ const chainOf = ({ nodes }: World) => nodes.get('chain')?.state as Chain;
 const indexOf = (node: string): number => services.indexOf(node) + 1;
 
 export const deadlinesMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const { now, deadline = unset, states, timers, request } = chainOf(world);
     const [call] = (states.get('front') as FrontState).calls.values();

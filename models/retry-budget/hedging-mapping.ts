@@ -59,6 +59,7 @@ const historyOf = (world: World) =>
   attemptsIn(hasCrashed(world) ? [] : (world.network.everSent as readonly Message[]));
 
 export const hedgingMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const crashed = hasCrashed(world);
     const front = crashed ? undefined : frontOf(world);

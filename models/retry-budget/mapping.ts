@@ -42,6 +42,7 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => {
     const ofEach = <T>(names: readonly string[], value: (name: string) => T) =>
       new Map(names.map((name) => [name, value(name)]));
@@ -62,6 +63,7 @@ export const mapping = spec.mapping({
   actions: {
     call: ({ event, after }) => {
       const { body, to } = event.operation as Call;
+      if (!isNamed(after, body)) return stutter;
       // The client crashed before it could send the request.
       const isLost = phaseOf(after, body) === 'closed';
       return [['Ask', body, to], ...(isLost ? [['Close', body] as const] : [])];
@@ -77,13 +79,16 @@ export const mapping = spec.mapping({
     },
     input: (context) => actionsOf(context),
     restart: stutter,
-    drop({ event }) {
+    drop({ event, after }) {
       const message = event.message as Message;
-      if (message.type !== 'Request') return stutter;
+      if (message.type !== 'Request' || !isNamed(after, message.body)) return stutter;
       return message.source === 'front' ? ['Drop', ...attemptOf(message)] : ['Close', message.body];
     },
   },
 });
+
+/** Scenarios also make calls that the specification has no name for. */
+const isNamed = (world: World, c: string): boolean => setupOf<Setup>(world).calls.includes(c);
 
 function actionsOf(context: MappingContext, message?: Message): readonly Action[] {
   const { node, before, after } = context;
@@ -139,6 +144,7 @@ function dropped({ node: s, before, after, effects }: MappingContext): readonly 
 function upstreamActions(before: World, after: World): readonly Action[] {
   return after.history.flatMap(({ operation }): readonly Action[] => {
     const { body: c } = operation as Call;
+    if (!isNamed(after, c)) return [];
     const outcome = outcomeOf(after, c);
     if (outcomeOf(before, c) !== outcome) return [['Tell', c, outcome]];
     return isAsked(before, c) && !isAsked(after, c) ? [['Close', c]] : [];

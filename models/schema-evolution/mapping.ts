@@ -94,6 +94,7 @@ function delivered(
 
 export const mappingOf = (keys: readonly string[]) =>
   spec.mapping({
+    strict: true,
     abstraction(world) {
       const all = world.network.everSent as readonly Message[];
       return abstractionOf(

@@ -1,5 +1,5 @@
 /** Compares impl/schema-evolution/messages with MessageEvolution.tla. The message is decoded from its bytes. */
-import { defineSignature } from 'lockstep/model';
+import { defineSignature, orStutter } from 'lockstep/model';
 import { decode } from '../../impl/lib/codec/cbor.ts';
 import {
   type Deployment,
@@ -69,6 +69,7 @@ export const messageScope = oneNodeScope<State, Input>({
   inputs: [['Migrate'], ['Retire'], ...[1, 2, 3, 4, 5].flatMap(inputsOf)],
   next,
   mapping: spec.mapping({
+    strict: true,
     abstraction(world) {
       const { deployment, name, mail } = machineIn<State>(world);
       const { newest, older, isMigrated: alike } = deployment;
@@ -83,6 +84,12 @@ export const messageScope = oneNodeScope<State, Input>({
         alike,
       };
     },
-    actions: { input: ({ event }) => event.input as Input },
+    actions: {
+      input({ event }) {
+        const action = event.input as Input;
+        // There may be no older version to retire.
+        return action[0] === 'Retire' ? orStutter(action) : action;
+      },
+    },
   }),
 });

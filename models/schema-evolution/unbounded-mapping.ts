@@ -2,7 +2,7 @@
  * Compares the store and the servers' transactions with OnlineSchemaChange.tla for any number of writes and reversals. Messages are
  * delivered at once, except scanned rows. Versions and request numbers are reset after each step, which keeps the states finite.
  */
-import { type MappedOf, type MappingContext, stutter } from 'lockstep/model';
+import { type MappedOf, type MappingContext, orStutter, stutter } from 'lockstep/model';
 import {
   type Goal,
   type Message,
@@ -80,10 +80,16 @@ function actionOf({ event, before }: MappingContext): MappedOf<typeof spec> {
   const { table } = machineIn<State>(before);
   const step = stepOf(machineIn(before), given);
   if (step === undefined) return stutter;
-  if (given.type === 'change') return ['Change', levelOf(given.stage), key, named(given.value)];
-  if (given.type === 'want') return ['Want', levelOf(given.index)];
+  const { newest, older } = table.schema;
+  if (given.type === 'change') {
+    // The store must refuse a server whose version is no longer live.
+    const isLive = given.stage === newest || given.stage === older;
+    return isLive ? ['Change', levelOf(given.stage), key, named(given.value)] : stutter;
+  }
+  // The operator may repeat the current goal.
+  if (given.type === 'want') return orStutter(['Want', levelOf(given.index)]);
   if (given.type === 'fill') return ['Fill', key, named(given.value)];
-  if (given.type === 'expire') return ['Retire'];
+  if (given.type === 'expire') return older === newest ? stutter : ['Retire'];
   if (step.state.schema.version > version) return ['Publish'];
   return step.state === table ? ['Scan', key] : ['Sweep', key];
 }
@@ -106,6 +112,7 @@ export const unboundedScope = oneNodeScope<State, Input>({
   ],
   next,
   mapping: spec.mapping({
+    strict: true,
     abstraction(world) {
       const { table, scans } = machineIn<State>(world);
       return abstractionOf(

@@ -8,6 +8,7 @@ import {
   type Mapped,
   type MappingContext,
   type NodeWorld,
+  orStutter,
   type SpecAction,
   stutter,
   type World,
@@ -31,10 +32,12 @@ import {
   type Transaction,
 } from '../../impl/snapshot-isolation/store.ts';
 import type { StoreInput } from '../../impl/snapshot-isolation/store-program.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { type Setting, settingOf } from './scopes.ts';
 
 export const mapping = defineMapping({
   module: 'SnapshotIsolation',
+  strict: true,
 
   abstraction: (world) => {
     const node = storeNode(world);
@@ -56,6 +59,8 @@ export const mapping = defineMapping({
     call: stutter,
   },
 });
+
+const { sent } = messageReaders<Message>();
 
 type Abstract = Readonly<Record<string, unknown>>;
 
@@ -183,7 +188,9 @@ function served(context: MappingContext, request: Request): Mapped {
     const isPast = session !== undefined && (session.number >= number || session.end === 'open');
     return store.mode === null || isPast ? stutter : ['Begin', tx];
   }
-  if (transaction === undefined) return stutter;
+  // A request from before a restart is refused, even if its transaction has begun again.
+  const isRefused = sent(context, 'Reply').some(({ result }) => result.type === 'gone');
+  if (transaction === undefined || isRefused) return stutter;
   if (request.type === 'Commit') return ended(context, tx);
   if (request.type === 'Abort') return ['Abort', tx];
   if (request.step !== transaction.steps) return stutter;
@@ -244,7 +251,8 @@ function due({ before, node }: MappingContext, timer: string): Mapped {
     case 'vacuum':
       return ['Vacuum', name];
     default:
-      return ['ForgetReaders'];
+      // No read lock may be old enough.
+      return orStutter(['ForgetReaders']);
   }
 }
 

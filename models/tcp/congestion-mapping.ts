@@ -3,9 +3,11 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
+import { distance } from '../../impl/tcp/segment.ts';
 import { connectionOf } from './mapping.ts';
 import { gap, isRto } from './steps.ts';
 
@@ -43,20 +45,27 @@ function senderIn(world: World): typeof closed {
 }
 
 export const congestionMapping = spec.mapping({
+  strict: true,
   abstraction: senderIn,
   actions: {
     call: stepped,
     deliver: stepped,
     timer: stepped,
     input: stepped,
-    crash: () => ['Drop'],
+    crash: ({ node }) => (node === 'alice' ? ['Drop'] : stutter),
     restart: stutter,
   },
 });
 
+function hasZeroWindow(world: World): boolean {
+  const connection = connectionOf(world, 'alice');
+  return connection !== undefined && distance(connection.acked, connection.edge) <= 0;
+}
+
 /** A reaction to the event, and then whatever the windows admit. */
 function stepped({ event, before, after }: MappingContext): readonly Action[] {
   const [from, to] = [senderIn(before), senderIn(after)];
+  if (connectionOf(before, 'alice') === connectionOf(after, 'alice')) return [];
   if (to === closed) return [['Drop']];
   if (from === closed) return [['Open', to.cwnd]];
   const acked = gap(
@@ -67,7 +76,11 @@ function stepped({ event, before, after }: MappingContext): readonly Action[] {
   const inNetwork = isTimeout ? 0 : Math.max(0, from.flight - from.lost - acked);
   const sent = to.flight - to.lost - inNetwork;
   const sends: readonly Action[] = sent === 0 ? [] : [['Send', sent]];
-  if (isTimeout) return [['Timeout'], ...sends];
+  if (isTimeout) {
+    const actions: readonly Action[] = [['Timeout'], ...sends];
+    // With a zero window the timer sends a probe, which is no sign of congestion.
+    return hasZeroWindow(before) ? orStutter(actions) : actions;
+  }
   if (acked > 0) return [['Ack', acked, to.cwnd], ...sends];
   if (to.phase !== from.phase) return [['FastRetransmit', to.cwnd], ...sends];
   if (to.dups !== from.dups) return [['DupAck'], ...sends];

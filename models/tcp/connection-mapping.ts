@@ -8,6 +8,7 @@ import {
   freeClients,
   giveUp,
   type MappedOf,
+  orStutter,
   type RefineScopeDefinition,
   type World,
 } from 'lockstep/model';
@@ -99,6 +100,7 @@ const actionOfCall = {
 } as const;
 
 const mapping = spec.mapping({
+  strict: true,
   abstraction: (world) => ({
     tcb: new Map(hosts.map((host) => [host, blockOf(connectionOf(world, host))])),
     count: new Map(hosts.map((host) => [host, isnCountOf(world, host)])),
@@ -109,8 +111,9 @@ const mapping = spec.mapping({
       const { type } = event.operation as Operation;
       return type === 'read' ? [] : [actionOfCall[type], node];
     },
-    input: ({ node }) => ['Abort', node],
-    crash: ({ node }) => ['Crash', node],
+    // The host may have no connection to end.
+    input: ({ node }) => orStutter(['Abort', node]),
+    crash: ({ node }) => orStutter(['Crash', node]),
     timer: ({ node, event }) => [
       event.timer.startsWith('wait') ? 'EndTimeWait' : 'Retransmit',
       node,

@@ -66,6 +66,7 @@ interface Ack {
 const streamIn = cached(abstractStream);
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction: streamIn,
   actions: {
     call: stepped,

@@ -72,6 +72,7 @@ function stepped(context: MappingContext): Actions {
 }
 
 export const retransmissionMapping = spec.mapping({
+  strict: true,
   hidden: ['resent'],
   abstraction(world) {
     const sender = senderIn(world);

@@ -3,10 +3,12 @@ import {
   defineSignature,
   type MappedOf,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
 import type { Operation } from '../../impl/tcp/user.ts';
+import { outcomeIn } from '../lib/step-io.ts';
 import { arrivedIn, classify, find, nameIn } from './steps.ts';
 import { endpointsIn, hostOf, idOf } from './workload.ts';
 
@@ -25,6 +27,7 @@ const spec = defineSignature({
 type Mapped = MappedOf<typeof spec>;
 
 export const statesMapping = spec.mapping({
+  strict: true,
   abstraction: (world) => ({ tcb: blocksIn(world) }),
   actions: {
     call: stepped,
@@ -49,10 +52,16 @@ function blocksIn(world: World) {
   );
 }
 
-const actionOfCall = { connect: 'Connect', listen: 'Listen', close: 'Close' } as const;
+const actionOfCall = {
+  connect: 'Connect',
+  listen: 'Listen',
+  close: 'Close',
+  abort: 'Abort',
+} as const;
 
 /** An interrupted step leaves no state, so only the crash counts. */
-function stepped({ event, node, before, after }: MappingContext): Mapped {
+function stepped(context: MappingContext): Mapped {
+  const { event, node, before, after } = context;
   const host = hostOf(before, node);
   const name = host && nameIn(event, host);
   if (host === undefined || name === undefined || hostOf(after, node) === undefined) return [];
@@ -61,7 +70,11 @@ function stepped({ event, node, before, after }: MappingContext): Mapped {
   if (arrived !== undefined)
     return known ? ['Arrive', id, classify(arrived, known, host.context.setting)] : [];
   if (event.type === 'timer') return event.timer.startsWith('wait') ? ['EndTimeWait', id] : [];
-  const type = event.type === 'call' ? (event.operation as Operation).type : 'abort';
+  // Giving up a call aborts the connection only in some states.
+  if (event.type !== 'call') return orStutter(['Abort', id]);
+  const { type } = event.operation as Operation;
   if (type === 'read' || type === 'write') return [];
-  return [type === 'abort' ? 'Abort' : actionOfCall[type], id];
+  // The connection may have ended already.
+  if (type === 'close' || type === 'abort') return orStutter([actionOfCall[type], id]);
+  return outcomeIn(context)?.type === 'fail' ? [] : [actionOfCall[type], id];
 }

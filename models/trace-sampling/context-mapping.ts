@@ -125,6 +125,7 @@ function membersOf({ nodes, protocol }: World): readonly string[] {
 }
 
 export const contextMapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const sets = setsBySent.get(world.network.everSent) ?? setsOf(world);
     setsBySent.set(world.network.everSent, sets);

@@ -3,6 +3,7 @@ import {
   type ActionOf,
   defineSignature,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -51,6 +52,7 @@ const empty = { buffer: [], cache: [], outbox: [] };
 const known = new WeakMap<Collector, ReturnType<typeof stateOf>>();
 
 export const mapping = spec.mapping({
+  strict: true,
   abstraction(world) {
     const names = world.nodes.size === 1 ? world.protocol.nodes : collectors;
     const states = names.map((name) => {
@@ -70,7 +72,9 @@ export const mapping = spec.mapping({
     timer(context) {
       const { node, event, before } = context;
       const [what, id = ''] = event.timer.split(' ');
-      return what === 'decide' ? [['Decide', node, traceOf(before, id)]] : released(context);
+      if (what === 'decide') return [['Decide', node, traceOf(before, id)]];
+      // Only the timeout of the last attempt releases a batch.
+      return orStutter(released(context));
     },
     call: stutter,
     crash: ({ node }) => (collectors.includes(node) ? ['Crash', node] : stutter),

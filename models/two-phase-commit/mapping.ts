@@ -59,6 +59,7 @@ type Mapped = MappedOf<typeof spec>;
 export function mappingFor(roles: Roles): Mapping {
   const { coordinator } = roles;
   return spec.mapping({
+    strict: true,
     abstraction: (world) => ({
       phase: perNode(world, ({ up, state }) => (up ? (state as { phase: string }).phase : 'down')),
       votes: votesOf(world, coordinator),

@@ -69,6 +69,7 @@ function steps({ event, effects, before, after }: MappingContext): Actions {
 }
 
 export const incarnationMapping = spec.mapping({
+  strict: true,
   // A store without incarnations stays in the initial state.
   abstraction(world) {
     const incarnation = incarnationIn(world);

@@ -5,6 +5,7 @@
 import {
   defineMapping,
   type Event,
+  orStutter,
   type Program,
   type RefineScopeDefinition,
   type World,
@@ -115,6 +116,7 @@ function inputsOf(caller: Caller, tx: Tx): readonly Input[] {
 
 const mapping = defineMapping({
   module: 'WoundWait',
+  strict: true,
   abstraction(world) {
     const { locks, transactions, waiting } = callerIn(world);
     const locked = (mode: Lock['mode']) =>
@@ -132,8 +134,9 @@ const mapping = defineMapping({
   actions: {
     input({ event }) {
       const input = event.input as Input;
+      // The transaction may hold the lock already.
       return input.type === 'Acquire'
-        ? [input.type, input.tx, input.mode, new Set([key])]
+        ? orStutter([input.type, input.tx, input.mode, new Set([key])])
         : [input.type, input.tx];
     },
   },

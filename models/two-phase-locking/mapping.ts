@@ -12,12 +12,7 @@ import {
 } from 'lockstep/model';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import { isIn, type Key, type Range } from '../../impl/lib/transactions/keys.ts';
-import {
-  type Access,
-  type Message,
-  type Request,
-  storeName,
-} from '../../impl/lib/transactions/message.ts';
+import { type Access, type Request, storeName } from '../../impl/lib/transactions/message.ts';
 import { numberOf, sessionOf, type Tx } from '../../impl/lib/transactions/names.ts';
 import {
   type Lock,
@@ -31,6 +26,7 @@ import { settingOf } from './scopes.ts';
 
 export const mapping = defineMapping({
   module: 'TwoPhaseLocking',
+  strict: true,
 
   abstraction: (world) => {
     const { txs, keys } = settingOf(world);
@@ -52,16 +48,14 @@ export const mapping = defineMapping({
   },
 
   actions: {
-    deliver: (context) => {
-      const message = context.event.message as Message;
-      return message.type === 'Reply' ? stutter : served(context, message);
-    },
+    deliver: (context) =>
+      isStep(context) ? served(context, context.event.message as Request) : stutter,
     input: (context) =>
-      context.node === storeName ? served(context, context.event.input as Request) : stutter,
-    timer: ({ node, event }) =>
-      node === storeName ? ['Expire', timerParts(event.timer)[1]] : stutter,
-    crash: ({ node }) => (node === storeName ? ['Crash'] : stutter),
-    restart: ({ node }) => (node === storeName ? ['Restart'] : stutter),
+      isStep(context) ? served(context, context.event.input as Request) : stutter,
+    timer: (context) =>
+      isStep(context) ? ended(context, 'Expire', timerParts(context.event.timer)[1]) : stutter,
+    crash: (context) => (isStep(context) ? ['Crash'] : stutter),
+    restart: (context) => (isStep(context) ? ['Restart'] : stutter),
     // The specification has neither clients nor messages.
     call: stutter,
   },
@@ -74,6 +68,9 @@ function isCompared(world: World): boolean {
   const { deadlocks, isolation } = settingOf(world);
   return deadlocks === 'detection' && isolation === 'serializable';
 }
+
+const isStep = ({ node, before }: MappingContext): boolean =>
+  node === storeName && isCompared(before);
 
 /** A request of the specification has only the keys that are not locked yet. */
 export function missingLocks(locks: Locks, { tx, mode, range }: LockRequest, keys: readonly Key[]) {
@@ -103,12 +100,21 @@ function served(context: MappingContext, request: Request): Mapped {
   if (request.type === 'Begin') {
     // A new number of a session aborts its previous transaction.
     const older = [...store.transactions.keys()].find((one) => sessionOf(one) === request.source);
-    return older === undefined || numberOf(older) >= request.number ? stutter : ['Abort', older];
+    return older === undefined || numberOf(older) >= request.number
+      ? stutter
+      : ended(context, 'Abort', older);
   }
   // The transaction has ended, and the store only reports its outcome.
   if (!store.transactions.has(tx) || isRefused(context, tx)) return stutter;
   if (request.type === 'Access') return accessed(context, tx, request.access);
-  return [request.type === 'Commit' ? 'Commit' : 'Abort', tx];
+  return ended(context, request.type === 'Commit' ? 'Commit' : 'Abort', tx);
+}
+
+/** The specification knows a transaction only while it holds a lock or waits for one. */
+function ended({ before }: MappingContext, action: string, tx: Tx): Mapped {
+  const { locks } = storeNode(before).state as Store;
+  const isHolding = settingOf(before).keys.some((key) => lockOn(locks, tx, key) !== undefined);
+  return isHolding || locks.queue.some((request) => request.tx === tx) ? [action, tx] : stutter;
 }
 
 /** A late or repeated request has left the transaction as it was. */
@@ -125,6 +131,9 @@ function accessed({ before, after }: MappingContext, tx: Tx, access: Access): Ma
   const { keys } = settingOf(before);
   const isRead = access.type === 'read' || access.type === 'scan';
   const wanted = new Set(access.type === 'scan' ? keysIn(keys, access) : [access.key]);
+  const { locks } = storeNode(before).state as Store;
+  const isNew = (key: Key): boolean => isMissing(lockOn(locks, tx, key), isRead ? 'read' : 'write');
+  if (![...wanted].some(isNew)) return stutter;
   const transaction = store.transactions.get(tx);
   if (transaction === undefined) return ['BreakDeadlock', tx, isRead ? 'read' : 'write', wanted];
   if (transaction.waits !== null) return ['Wait', tx, isRead ? 'read' : 'write', wanted];

@@ -6,6 +6,7 @@ import {
   defineMapping,
   type Mapped,
   type MappingContext,
+  orStutter,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -19,6 +20,7 @@ import { settingOf } from './scopes.ts';
 
 export const woundWaitMapping = defineMapping({
   module: 'WoundWait',
+  strict: true,
 
   abstraction: (world) => {
     const { sessions, keys } = settingOf(world);
@@ -52,11 +54,13 @@ export const woundWaitMapping = defineMapping({
   },
 
   actions: {
-    deliver: (context) => served(context, context.event.message as Message),
-    input: (context) => served(context, context.event.input as Message),
+    // A request may be late or repeated, or ask for locks that its transaction holds.
+    deliver: (context) => orStutter(served(context, context.event.message as Message)),
+    input: (context) => orStutter(served(context, context.event.input as Message)),
     timer: (context) =>
       isStep(context) ? ['Expire', sessionOf(timerParts(context.event.timer)[1])] : stutter,
-    crash: ({ node }) => (node === storeName ? ['Crash'] : stutter),
+    // A store without transactions loses nothing.
+    crash: ({ node }) => (node === storeName ? orStutter(['Crash']) : stutter),
     call: stutter,
   },
 });

@@ -48,13 +48,16 @@ import {
   type Store,
   type StoreOptions,
   toUndo,
+  updatesOf,
 } from '../../impl/write-ahead-log/store.ts';
 import { type StoreInput, storeName } from '../../impl/write-ahead-log/store-program.ts';
 import { cached } from '../lib/cached.ts';
+import { messageReaders } from '../lib/step-io.ts';
 import { optionsOf, settingOf } from './scopes.ts';
 
 export const mapping = defineMapping({
   module: 'WriteAheadLog',
+  strict: true,
 
   abstraction: (world) => {
     const node = storeNode(world);
@@ -88,7 +91,7 @@ export const mapping = defineMapping({
 
   actions: {
     deliver: (context) => served(context, context.event.message as Message),
-    input: ({ event }) => decided(event.input as StoreInput),
+    input: ({ event, node }) => (node === storeName ? decided(event.input as StoreInput) : stutter),
     timer: (context) => due(context, context.event.timer),
     sync: (context) =>
       context.event.outcome === undefined
@@ -101,9 +104,17 @@ export const mapping = defineMapping({
   },
 });
 
+const { sent } = messageReaders<Message>();
+
+/** The answers to a request that is late, repeated or refused. */
+const notExecuted: readonly string[] = ['committed', 'ended', 'gone', 'locked', 'refused'];
+
 /** A new number of a session aborts its previous transaction. The request itself is executed when it is retransmitted. */
-function served({ before, after }: MappingContext, message: Message): Mapped {
+function served(context: MappingContext, message: Message): Mapped {
+  const { before, after } = context;
   if (message.type === 'Reply' || message.type === 'Read') return stutter;
+  if (sent(context, 'Reply').some(({ result }) => notExecuted.includes(result.type)))
+    return stutter;
   const tx = txOf(message.source, message.number);
   const store = storeOf(before);
   const open = [...(store?.st.keys() ?? [])].filter((one) => sessionOf(one) === message.source);
@@ -111,6 +122,8 @@ function served({ before, after }: MappingContext, message: Message): Mapped {
   const older = open.find((other) => other !== tx);
   if (older !== undefined) return ['Abort', older];
   if (message.type !== 'Put') return [message.type, tx];
+  const updates = store === undefined ? [] : updatesOf(store, tx);
+  if (updates.some(([, { page }]) => page === message.page)) return stutter;
   // If the log has no room, the put is not executed either, and the transaction of the first record is aborted.
   const first = store?.log.entries[0]?.tx ?? tx;
   const hasToGo =

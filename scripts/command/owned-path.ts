@@ -81,7 +81,7 @@ export function refuseForeign(path: string, evidence: Evidence, verb = 'replace'
   throw new CommandError(
     exitCodes.system,
     `cannot ${verb} ${shortPath(resolve(path))}: it is not ${evidence.what}`,
-    'Move it away, or delete it if you no longer need it.',
+    'It was left as it is. Check the arguments, or move it away.',
   );
 }
 

@@ -2,9 +2,11 @@
  * Plays a run to its end. The harness stops at the first finding, which for a bug is usually a refused step. Here the
  * faulty code goes on, so that the reader sees which properties break next, and what clients lose.
  */
+
+import type { Explained } from '../../harness/conformance/mapping/explained.ts';
 import { type Finding, violatedInvariant } from '../../harness/conformance/mapping/finding.ts';
 import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
-import type { Explained, Session } from '../../harness/conformance/mapping/session.ts';
+import type { Session } from '../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
 import {
   type Checks,

@@ -1,6 +1,8 @@
 /** The actions of a step, in the model's main mapping and in its further ones. */
+
+import type { Explained } from '../../harness/conformance/mapping/explained.ts';
 import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
-import type { Explained, Session } from '../../harness/conformance/mapping/session.ts';
+import type { Session } from '../../harness/conformance/mapping/session.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
 import { callText } from './call-text.ts';

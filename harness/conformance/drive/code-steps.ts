@@ -10,7 +10,8 @@ import type { World } from '../../simulation/world.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { State } from '../../tla/spec.ts';
 import { isInterrupted, MappingError } from '../mapping/dictionary.ts';
-import type { Explained, Session } from '../mapping/session.ts';
+import type { Explained } from '../mapping/explained.ts';
+import type { Session } from '../mapping/session.ts';
 import type { Edge } from '../refine/edges.ts';
 import { eventsIn } from '../refine/worlds.ts';
 

@@ -22,9 +22,10 @@
 import { actsOn } from '../../simulation/event.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { Spec } from '../../tla/spec.ts';
+import type { Forbidden } from '../mapping/explained.ts';
 import { type Finding, summaryOf } from '../mapping/finding.ts';
 import { remarksOnRecords, withFunctions } from '../mapping/record-or-function.ts';
-import { bind, type Forbidden, type Session } from '../mapping/session.ts';
+import { bind, type Session } from '../mapping/session.ts';
 import { hasSpecification } from '../model/no-specification.ts';
 import type { BlameSummary } from '../result/blame.ts';
 import { failingScenario } from '../run/play-scenario.ts';

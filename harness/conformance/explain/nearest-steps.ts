@@ -3,7 +3,7 @@
 import type { Spec, State } from '../../tla/spec.ts';
 import { showAction } from '../mapping/dictionary.ts';
 import { differences, differingVariables } from '../mapping/difference.ts';
-import type { Forbidden } from '../mapping/session.ts';
+import type { Forbidden } from '../mapping/explained.ts';
 import { type IsOver, until } from '../shrink/investigation.ts';
 import { ifDefined } from './search-violation.ts';
 

@@ -12,9 +12,9 @@ import { placesIn } from '../lib/stack-places.ts';
 import { describeFalsehood } from './allowed-steps.ts';
 import { type NamedAction, showAction } from './dictionary.ts';
 import { differingVariables } from './difference.ts';
+import type { Forbidden } from './explained.ts';
 import { whyNotBetween } from './named-steps.ts';
 import { ownConjunct } from './own-conjunct.ts';
-import type { Forbidden } from './session.ts';
 
 export type Finding = AnyFinding & {
   /** Set if a further mapping found it: its index in `Model.mappings`, and its module. */

@@ -12,10 +12,10 @@ import { show } from '../../tla/values/print.ts';
 import type { Value } from '../../tla/values/value.ts';
 import { abstractionOf, MappingError, type NamedAction, showAction } from './dictionary.ts';
 import { differences } from './difference.ts';
-import type { Reading } from './explained.ts';
+import type { Explained, Forbidden, Reading } from './explained.ts';
 import { type Finding, forbiddenStep, violatedInitially, violatedInvariant } from './finding.ts';
 import { stepsOf } from './named-steps.ts';
-import { brokenProperty, type Explained, type Forbidden, type Session } from './session.ts';
+import { brokenProperty, type Session } from './session.ts';
 import { isRequired, stutterOf } from './stuttering.ts';
 
 /** The visible value of each variable; undefined for a hidden one. */

@@ -15,7 +15,8 @@ import {
   type NamedAction,
   showAction,
 } from '../mapping/dictionary.ts';
-import type { Explained, Session } from '../mapping/session.ts';
+import type { Explained } from '../mapping/explained.ts';
+import type { Session } from '../mapping/session.ts';
 import { edgeKey } from '../mapping/state-table.ts';
 import { type Comparison, type Edge, edgesFrom } from './edges.ts';
 

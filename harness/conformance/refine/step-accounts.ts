@@ -1,7 +1,8 @@
 /** The accounts of an exhaustive search, which sees single steps and no whole runs. */
 import type { Applied } from '../../simulation/apply.ts';
 import { type Fault, faultKinds } from '../../simulation/fault.ts';
-import type { Explained, Session } from '../mapping/session.ts';
+import type { Explained } from '../mapping/explained.ts';
+import type { Session } from '../mapping/session.ts';
 import type { Ledger } from '../run/ledger.ts';
 import { faultCountsOf } from '../run/run-counts.ts';
 

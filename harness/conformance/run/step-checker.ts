@@ -5,6 +5,7 @@ import { ProgramError } from '../../simulation/program-error.ts';
 import type { World } from '../../simulation/world.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import { MappingError, ModelError } from '../mapping/dictionary.ts';
+import type { Explained } from '../mapping/explained.ts';
 import {
   type Finding,
   forbiddenStep,
@@ -13,7 +14,7 @@ import {
   violatedInvariant,
 } from '../mapping/finding.ts';
 import { CandidateStates } from '../mapping/hidden-variables.ts';
-import type { Explained, Session } from '../mapping/session.ts';
+import type { Session } from '../mapping/session.ts';
 
 interface Compared {
   readonly steps: boolean;

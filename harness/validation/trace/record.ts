@@ -4,7 +4,8 @@
  */
 import fc from 'fast-check';
 import type { NamedAction } from '../../conformance/mapping/dictionary.ts';
-import { bindWhole, type Explained, type Session } from '../../conformance/mapping/session.ts';
+import type { Explained } from '../../conformance/mapping/explained.ts';
+import { bindWhole, type Session } from '../../conformance/mapping/session.ts';
 import type { Model } from '../../conformance/model/model.ts';
 import { provenanceOf } from '../../conformance/model/revision.ts';
 import { chosenEvents } from '../../conformance/replay/choices.ts';

@@ -8,7 +8,8 @@ import type { Event } from '../../../simulation/event.ts';
 import { numberedWorldKeys } from '../../../simulation/key.ts';
 import type { World } from '../../../simulation/world.ts';
 import type { State } from '../../../tla/spec.ts';
-import type { Explained, Session } from '../../mapping/session.ts';
+import type { Explained } from '../../mapping/explained.ts';
+import type { Session } from '../../mapping/session.ts';
 import { eventsOf } from '../../refine/worlds.ts';
 import { createHandlerCalls, type HandlerCalls } from './handler-calls.ts';
 

@@ -49,7 +49,7 @@ const shares = {
   // Earlier walks, repeated and settled: without the specification, and with it.
   settled: 10,
   checked: 20,
-  // Walks with one preemption, and walks that aim at `settled` if the others aim at the client history.
+  // Walks with one preemption, and walks that aim at the nodes' states if the others aim at the client history.
   preempted: 10,
   converging: 15,
 };
@@ -173,14 +173,13 @@ export class Fuzzer {
   #isPossible(search: Search): boolean {
     if (search === 'histories') return true;
     const { model } = this.#fixed;
-    const { settings, settled, clock = { share: 0 } } = model.replay;
+    const { settings, clock = { share: 0 } } = model.replay;
     const isPartlyTimed = clock.share > 0 && clock.share < 1;
     if (search === 'down') return varies(model);
     if (search === 'drawn') return settings !== undefined;
     if (search === 'timed') return isPartlyTimed;
     if (this.#options.isGuided === false) return false;
-    if (search === 'converging')
-      return canExplore(model) && settled !== undefined && focusOf(model) === 'clients';
+    if (search === 'converging') return canExplore(model) && focusOf(model) === 'clients';
     if (search === 'checked' && !hasSpecification(model.replay)) return false;
     if (search === 'fixed') return canExplore(model);
     if (search === 'preempted')

@@ -30,7 +30,10 @@ function abstracted(initial: States, states: States, timers?: readonly string[])
   const [before, world] = [worldOf(initial), worldOf(states, timers)];
   const found = new Set<string>();
   const place = { world, trail: undefined, pasts: new Map(), delayed: [], reached: [] };
-  new AbstractStates(before).ofPlace(place, before, (view, state) => found.add(`${view} ${state}`));
+  const abstract = new AbstractStates(before);
+  const onState = (view: string, state: number) => found.add(`${view} ${state}`);
+  abstract.ofPlace(place, before, onState);
+  abstract.ofTables(world, before, onState);
   return found;
 }
 

@@ -12,6 +12,8 @@ export function isReply(word: Word, invoked: unknown, completed: unknown): boole
   const isAcknowledgement = typeof completed === 'string' && /^:?ok$/i.test(completed);
   if (isAcknowledgement || completed === true) return true;
   if (invoked === null) return false;
+  // A counter answers with its total, as Redis's INCRBY does.
+  if (word.fields[0] === 'amount') return true;
   if (word.reply === 'flag' && [0, 1, false].includes(completed as number)) return true;
   if (isScalar(completed)) return typeof completed !== typeof invoked;
   if (!isScalar(invoked)) return false;

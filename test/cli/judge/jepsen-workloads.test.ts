@@ -101,6 +101,12 @@ describe('a bank', () => {
 });
 
 describe('a counter', () => {
+  test('may answer an addition with its total', async () => {
+    const adds = [call(0, 'add', '5', '5'), call(0, 'add', '7', '12')];
+    const file = write('totals.edn', ...adds, call(1, 'read', 'nil', '12'));
+    expect(await verdictOf(file, '--object', 'counter')).toBe('ok');
+  });
+
   const start = [call(0, 'add', '2'), call(1, 'add', '6', '6', 'info')];
 
   test.each([

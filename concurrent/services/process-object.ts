@@ -213,9 +213,15 @@ export function divertProcess(
       const at = world?.processes.indexOf(world.process) ?? -1;
       return at < 0 ? undefined : firstPid + at;
     }),
-    around(process, 'kill', (original, _, [pid, signal]) =>
-      current() && Number(pid) >= firstPid ? kill(current()!, Number(pid), signal) : original(),
-    ),
+    around(process, 'kill', (original, _, [pid, signal]) => {
+      const simulation = current();
+      if (!simulation) return original();
+      if (Number(pid) >= firstPid) return kill(simulation, Number(pid), signal);
+      // A host may read a real pid file, but no real process runs on it.
+      if (simulation.world.process !== simulation.world.test && signal !== 0)
+        throw systemError('kill', 'ESRCH');
+      return original();
+    }),
     around(process, 'exit', (original, _, [code]) =>
       current()
         ? exit(

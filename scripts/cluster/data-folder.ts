@@ -2,7 +2,7 @@
  * The folder of a cluster: its nodes' disks, and a file that says how to reach it. A run deletes
  * the disks only if that file marks them as temporary.
  */
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../impl/protocol.ts';
 import { haveSameNodes } from '../../impl/runtime/identity.ts';
@@ -29,10 +29,14 @@ export interface ClusterFile {
   readonly nodes?: readonly NodeId[];
   /** The disks are meant to outlive the run. */
   readonly isKept?: boolean;
+  /** The inode of the folder, which a copy does not share. Older releases did not write it. */
+  readonly inode?: string;
 }
 
 const fileName = 'cluster.json';
 const fileOf = (folder: string): string => join(folder, fileName);
+
+const inodeOf = (folder: string): string => String(statSync(folder, { bigint: true }).ino);
 
 /** Undefined if the file does not exist. Throws CommandError if it is malformed. */
 export function readClusterFile(folder: string): ClusterFile | undefined {
@@ -48,7 +52,9 @@ export function readClusterFile(folder: string): ClusterFile | undefined {
     Array.isArray(data.starts) &&
     data.starts.every(Array.isArray) &&
     Array.isArray(data.nodes ?? []);
-  if (isOurs) return data as ClusterFile;
+  // The copy of a running cluster's folder names the original's process and port.
+  const isCopy = data?.inode !== undefined && data.inode !== inodeOf(folder);
+  if (isOurs) return { ...(data as ClusterFile), ...(isCopy && { pid: 0 }) };
   throw new CommandError(
     exitCodes.usage,
     `${shortPath(path)} is not a cluster file`,
@@ -59,7 +65,12 @@ export function readClusterFile(folder: string): ClusterFile | undefined {
 export function writeClusterFile(folder: string, file: ClusterFile): void {
   const evidence = fileStarting('a cluster file', /"cluster"\s*:/);
   const options = { isDurable: true, mode: 0o600 };
-  writeOwned(fileOf(folder), `${JSON.stringify(file)}\n`, evidence, options);
+  writeOwned(
+    fileOf(folder),
+    `${JSON.stringify({ ...file, inode: inodeOf(folder) })}\n`,
+    evidence,
+    options,
+  );
 }
 
 /**

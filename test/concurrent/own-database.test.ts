@@ -89,19 +89,26 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
     await expect(use('app_dev')).rejects.toThrow('10 rows');
   });
 
-  test('a database that was empty or disposable is marked, and its copy is not', async () => {
+  test('a database that the test has filled, or that was disposable, is marked, and its copy is not', async () => {
     const seed = 'insert into item select generate_series(1, 500)';
     for (const [name, rows, disposable] of [
       ['fresh', 0, false],
       ['given', 500, true],
     ] as const) {
       await fill(name, rows);
-      expect(await use(name, { disposable })).toBe('[ok]');
+      expect(await use(name, { disposable, reset: `${reset}; ${seed}` })).toBe('[ok]');
       await sql(name, seed);
       await sql('postgres', `create database ${name}_copy template ${name}`);
       await expect(use(`${name}_copy`)).rejects.toThrow("somebody's work");
       expect(await use(name)).toBe('[ok]');
     }
+  });
+
+  test('a database that was empty once is refused when it has real data', async () => {
+    await fill('shop_later', 0);
+    expect(await use('shop_later')).toBe('[ok]');
+    await sql('shop_later', 'insert into item select generate_series(1, 500)');
+    await expect(use('shop_later')).rejects.toThrow("somebody's work");
   });
 
   test('the note of the last check does not admit another database of that name', async () => {
@@ -209,10 +216,11 @@ describe.runIf(isInstalled('redis-server'))('Redis', () => {
     await expect(use('/99', 'FLUSHDB')).rejects.toThrow('out of range');
   });
 
-  test('an empty database is marked, and the code does not see the mark', async () => {
+  test('a database that the test has filled is marked, and the code does not see the mark', async () => {
     const isEmpty = async (redis: Redis) => expect(await redis.dbsize()).toBe(0);
-    for (const _ of [1, 2]) expect(await use('/3', '', isEmpty)).toBe('[ok]');
-    await zero.eval("redis.call('select', 3) for key = 1, 200 do redis.call('set', key, 1) end", 0);
+    const keys = (count: number) => `for key = 1, ${count} do redis.call('set', key, 1) end`;
+    expect(await use('/3', `EVAL "${keys(150)}" 0`)).toBe('[ok]');
+    await zero.eval(`redis.call('select', 3) ${keys(400)}`, 0);
     expect(await use('/3', 'FLUSHDB', isEmpty)).toBe('[ok]');
     await expect(use('/3?keyPrefix=test', 'FLUSHDB')).rejects.toThrow('parameter "keyPrefix"');
   });

@@ -308,6 +308,14 @@ test.each(Object.entries(sequels))(
   120_000,
 );
 
+test('a host cannot signal a real process', async () => {
+  const real = process.pid;
+  const result = await simulate(async (env) => {
+    await env.host('a', () => expect(() => process.kill(real, 'SIGCONT')).toThrow('ESRCH'));
+  });
+  expect(result).toBe('[ok]');
+});
+
 test('hosts have their own pids', async () => {
   const result = await simulate(async (env) => {
     const [a, b] = [await env.host('a', () => process.pid), await env.host('b', () => process.pid)];

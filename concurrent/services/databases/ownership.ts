@@ -1,7 +1,9 @@
 /**
- * Decides, before the first reset, whether a database is the test's own. A wrong URL must not cost anybody's data. A database
- * that was empty or `disposable` gets a mark. If a check leaves more data than would be admitted, it notes the amount in the
- * user's cache folder for the next one.
+ * Decides, before the first reset, whether a database is the test's own. A wrong URL must not cost
+ * anybody's data. A database gets a mark if it was `disposable`, or if it was empty and the check
+ * has filled it. Being empty once is not enough: so is every new database that later holds real
+ * data. If a check leaves more data than would be admitted, it notes the amount in the user's cache
+ * folder for the next one.
  */
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -40,6 +42,7 @@ export class Ownership {
   #admission: Promise<void> | undefined;
   #isAdmitted = false;
   #deservesMark = false;
+  #wasEmpty = false;
 
   constructor(server: Server) {
     const id = createHash('sha256').update(`${showAddress(server.address)}/${server.database}`);
@@ -66,8 +69,13 @@ export class Ownership {
 
   /** Ends the check. It ignores errors: without mark and note, the next check at worst asks for the option `disposable`. */
   async leave(): Promise<void> {
-    if (this.#deservesMark) await this.#server.mark().catch(() => {});
+    await this.#markIfDeserved().catch(() => {});
     await this.#noteLeftovers();
+  }
+
+  async #markIfDeserved(): Promise<void> {
+    const isFilled = this.#wasEmpty && (await this.#server.usage()).size > leftoversMax;
+    if (this.#deservesMark || isFilled) await this.#server.mark();
   }
 
   async #noteLeftovers(): Promise<void> {
@@ -92,9 +100,8 @@ export class Ownership {
             'Nothing was changed. If its data may be destroyed, give env.database the option disposable: true.',
         );
     }
-    this.#deservesMark ||=
-      first.isMarked ||
-      (first.size === 0 && !first.isShared && !isNamedForWork(this.#server.database));
+    this.#deservesMark ||= first.isMarked;
+    this.#wasEmpty = first.size === 0 && !first.isShared && !isNamedForWork(this.#server.database);
   }
 
   /** An older note has no identity. */
@@ -102,7 +109,8 @@ export class Ownership {
     const note = await readFile(this.#note, 'utf8').catch(() => '');
     const [, left = Number.NaN, noted = identity] = /^(\d+)(?:\n(.*))?$/s.exec(note) ?? [];
     // Beside large fixtures, other tests may have added or removed a few rows.
-    const tolerance = Number(left) > leftoversMax && !isShared ? leftoversMax : 0;
+    const isLarge = Number(left) > leftoversMax;
+    const tolerance = isLarge && !isShared ? Math.min(leftoversMax, Number(left) / 10) : 0;
     return noted === identity && Math.abs(size - Number(left)) <= tolerance;
   }
 

@@ -3,6 +3,7 @@ import { execSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { call } from '../../../scripts/call.ts';
 import { folderOf } from '../../../scripts/cluster/cluster.ts';
 import { askControl } from '../../../scripts/cluster/control.ts';
 import type { ClusterFile } from '../../../scripts/cluster/data-folder.ts';
@@ -79,6 +80,16 @@ test('a folder without its cluster file is still refused to another protocol or 
   await expect(start({ ...disks, nodes: 3 })).rejects.toThrow('the disks of raft with s1, c1');
   await expect(runHere('paxos', { ...disks, tick: 5 })).rejects.toThrow('the disks of raft');
   expect(existsSync('disks/cluster.json')).toBe(false);
+});
+
+test("a call on the copy of a running cluster's folder does not reach the original", async () => {
+  enterNewFolder();
+  const running = await start(disks);
+  execSync('cp -a disks copy');
+  await expect(call('raft', ['put', 'x', '1'], { data: 'copy' })).rejects.toThrow(
+    'no raft cluster',
+  );
+  await running.end();
 });
 
 test("the manual's commands restore the last backup, however often each is run", async () => {

@@ -82,13 +82,14 @@ async function verify(protocol: string): Promise<void> {
 const unchanged = selectedProtocols.filter((name) => !verifiedProtocols.includes(name));
 
 for (const name of [...verifiedProtocols, ...unchanged])
-  describe.concurrent(name, { timeout }, () => {
+  describe.concurrent(name, () => {
     const isVerified = verifiedProtocols.includes(name);
-    if (isVerified) test('every part of verify passes', () => verify(name));
+    if (isVerified) test('every part of verify passes', () => verify(name), timeout);
     // fast-check draws the seed of the histories. The harness shrinks a failing one itself.
     if (!isVerified || isNightly)
       test.prop([fc.noShrink(fc.nat())], { numRuns: 1, seed: 1 })(
         'the invariants hold, and scenarios and random histories conform to the specification',
         (seed) => quickCheck(name, seed),
+        timeout,
       );
   });

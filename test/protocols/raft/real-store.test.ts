@@ -86,11 +86,14 @@ describe('a server refuses to start, and works again with the file restored,', (
     damage(path);
     await expect(open(folder, options)).rejects.toThrow(`${path} is `);
     // Without the runtime's checksums, as in a folder of an older version, the server's own checks find it.
-    for (const name of ['s1/checksums', 'c1/peers']) rmSync(join(folder, name));
+    rmSync(join(folder, 's1/checksums'));
+    truncateSync(join(folder, 'c1/peers'), 0);
     const second = await open(folder, options);
     await expect(second.get('four')).rejects.toThrow(cause);
     second.close();
     writeFileSync(path, intact);
+    // The second start has taken the checksums of the damaged file.
+    rmSync(join(folder, 's1/checksums'));
     expect(await (await open(folder, options)).get('four')).toBe('four');
   });
 });

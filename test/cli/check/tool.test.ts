@@ -123,7 +123,7 @@ test.each([
   ['SPECIFICATION Spec', '-config Missing.cfg', 66, 'there is no file Missing.cfg'],
   ['SPECIFICATION Spec', '--inv floor+', 150, 'error[TLA'],
   ['INIT Init NEXT Broken', '-nowarning', 255, 'line 16, column 44 to line 16, column 53 in Lift'],
-  ['SPECIFICATION Spec', '-dump Lift.tla/x', 153, 'an output file was not written'],
+  ['SPECIFICATION Spec', '-dump Lift.tla/x', 153, 'Lift.tla/x.dump: ENOTDIR'],
 ])('%s with %s is an error, not a success', async (config, words, exitCode, reason) => {
   const { status, errors, texts, messages } = await check(config, ...words.split(' '));
   expect(status).toBe(exitCode);

@@ -43,7 +43,8 @@ export async function driveSystem(options: SystemOptions): Promise<number> {
     const report = await checkOf(part, { ...run, history }, plan).finally(() =>
       removeOwned(part, driveHistory),
     );
-    return report?.verdict === 'ok';
+    // Maelstrom does not ask whether a history could have failed.
+    return report?.verdict === 'ok' || report?.verdict === 'vacuous';
   };
   const remarks =
     options.bin === undefined

@@ -16,6 +16,7 @@ import { locateModel } from '../../../scripts/models/located-model.ts';
 import { runHere, startRun, timeoutMillis } from '../../cli/cluster/started.ts';
 import { lockstep } from '../../cli/command.ts';
 import { isWhole } from '../../effort.ts';
+import { selectedProtocols } from '../../selected-protocols.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { CalmRun } from './calm-run.ts';
 import { disksIn, type Fixture, restoredValues, summaryOf, unpack } from './fixture.ts';
@@ -43,7 +44,9 @@ describe.each(formats)('a folder of the format %s', (format, count) => {
     expect(names).toHaveLength(count);
   });
 
-  test.each(names)('of %s opens whole and answers with its data', async (name) => {
+  const selected = names.filter((name) => selectedProtocols.includes(name));
+
+  test.each(selected)('of %s opens whole and answers with its data', async (name) => {
     const { fixture, folder } = unpacked(format, name);
     const model = await locateModel(name);
     const protocol = protocolToRun(model);
@@ -81,7 +84,7 @@ describe.each(formats)('a folder of the format %s', (format, count) => {
     expect(readIdentity(folderOf(folder, 's1'), systemCalls)?.format).toBeGreaterThan(1);
   });
 
-  const resumed = isWhole ? names : ['leader-lease', 'dns-resolution', 'message-broker'];
+  const resumed = isWhole ? selected : ['leader-lease', 'dns-resolution', 'message-broker'];
 
   test.each(resumed)('of %s is resumed by run --data, with all its nodes', async (name) => {
     const { folder } = unpacked(format, name);

@@ -117,8 +117,8 @@ export class Fuzzer {
     };
     this.#preemptions = preemptions(this.#preempted.explorer, random);
     this.#sideRandom = createRandom(seedOf(options.seed, 0, 'model'));
+    // Its states are not reported, because a stored corpus has only the runs of the main search.
     const explorer = new Explorer(this.ledger.counting(model), this.#sideRandom, {
-      ...options,
       focus: 'nodes',
     });
     this.#converging = { ...this.#fixed, explorer };

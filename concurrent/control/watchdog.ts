@@ -68,10 +68,12 @@ export function watchTurns(
     const headline = `[unknown] One turn has used ${millisMax} ms of processor time, and is at ${sourceLine() ?? 'an unknown line'}.`;
     const advice =
       'The process ends, because a loop cannot be stopped. If the code is only slow, raise timeoutMillis.';
-    // Inside the run, the text would be held back as a log.
-    control.outside(() => writeSync(2, `${headline}\n${advice}\n\n${describe()}\n`));
-    // Test runners replace `process.exit`.
-    realProcess.kill(pid, 'SIGKILL');
+    // Inside the run, the text would be held back as a log, and a host may signal no real process.
+    control.outside(() => {
+      writeSync(2, `${headline}\n${advice}\n\n${describe()}\n`);
+      // Test runners replace `process.exit`.
+      realProcess.kill(pid, 'SIGKILL');
+    });
   });
   countTurn();
   cells[limitCell] = Math.min(millisMax, 2 ** 31 - 1);

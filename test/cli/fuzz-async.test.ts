@@ -132,7 +132,8 @@ test('a host that calls process.send and then loops is reported with its line', 
   };`;
   writeFileSync(join(own.path, 'loop.ts'), text);
   const args = [join(root, 'bin', 'lockstep.js'), 'fuzz', 'loop.ts', '--jobs', '1'];
-  expect(spawnSync(process.execPath, args, { cwd: own.path, encoding: 'utf8' })).toMatchObject({
+  const options = { cwd: own.path, encoding: 'utf8', timeout: 200_000 } as const;
+  expect(spawnSync(process.execPath, args, options)).toMatchObject({
     status: 2,
     stdout: expect.stringContaining('exited'),
     stderr: expect.stringMatching(/One turn has used .* loop\.ts/),

@@ -18,7 +18,7 @@ const writes =
 const controls = /^(begin|start|commit|end|rollback|abort|savepoint|release|prepare|copy)$/;
 
 /** A query may write or lock through a function, INTO or FOR UPDATE. */
-function mayWrite(tokens: readonly Token[]): boolean {
+export function mayWrite(tokens: readonly Token[]): boolean {
   const { word: first } = tokens[0]!;
   if (!/^(select|values|\()$/.test(first)) return writes.test(first);
   const noFunction =

@@ -27,7 +27,7 @@ const relationsQuery = (kinds: string): string => `select c.oid::regclass::text 
   where relkind ~ '[${kinds}]' and nspname !~ '^(pg_|information_schema$)'
     and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e')
   order by 1`;
-const tablesQuery = relationsQuery('r');
+export const tablesQuery = relationsQuery('r');
 
 /** For each foreign key: SQL that adds the row to which the row `t` refers. A generated id cannot be compared, but that row can. */
 const referencesQuery = `select conrelid::regclass::text as name,
@@ -81,7 +81,7 @@ export async function hasRealDates(admin: Client): Promise<boolean> {
 }
 
 /** A number with more digits than a double holds stays a text. */
-function parseRow(json: string): unknown {
+export function parseRow(json: string): unknown {
   return JSON.parse(
     json.replace(/"(?:[^"\\]|\\.)*"|(-?[\d.]{16,})/g, (text, digits) =>
       digits ? `"${digits}"` : text,

@@ -1,0 +1,75 @@
+/**
+ * What `lockstep race` needs from a kind of database. The application's connections pass through a
+ * proxy, which forwards their bytes unchanged and only decides when.
+ */
+import type { Tables } from '../../oracles/generated.ts';
+import type { Server } from '../../services/databases/server.ts';
+import type { Address } from '../../services/network.ts';
+
+/** Bytes of a client that are forwarded together. */
+export interface Statement {
+  readonly bytes: Buffer;
+  /**
+   * The whole statement on one line, with `?` or `$1` for every value, because a value may be a
+   * secret. It names its tables. Logins, heartbeats and the preparation of a statement have none.
+   */
+  readonly text: string | undefined;
+  /** False only if it certainly changes no row. */
+  readonly mayWrite: boolean;
+  /** The database that it uses, if it uses one. */
+  readonly database: string | undefined;
+}
+
+/** Follows the protocol of one connection. It does no I/O. */
+export interface Wire {
+  /** The server's number for the connection, or 0 until it is known. */
+  readonly id: number;
+  /** Whether the server owes an answer. A heartbeat that waits on purpose does not count. */
+  readonly isBusy: boolean;
+  readonly isInTransaction: boolean;
+  /** Whether the bytes are encrypted or compressed from now on. The proxy then only copies them. */
+  readonly isOpaque: boolean;
+  /** The last answer, without values: `0 rows`, `1 row`, `error: deadlock detected`, or empty. */
+  readonly result: string;
+  /** Takes the client's next bytes, and returns the statements that are now complete. */
+  split(bytes: Buffer): readonly Statement[];
+  /** Called for each statement, in order, when the proxy forwards it. */
+  sent(statement: Statement): void;
+  /** Takes the server's next bytes. */
+  received(bytes: Buffer): void;
+}
+
+/** All committed rows at one moment, and the next values of the sequences. */
+export interface Saved {
+  /** Plain JSON, with times as ISO text. A table that has not changed may share its array. */
+  readonly tables: Tables;
+}
+
+/**
+ * The methods connect on demand, and are called one at a time. They throw a `Refusal` that names
+ * the cause for what they cannot do, such as a table that the user may not read.
+ */
+export interface Adapter<State extends Saved = Saved> {
+  /** `PostgreSQL`. */
+  readonly name: string;
+  readonly address: Address;
+  readonly database: string;
+  wire(): Wire;
+  /** A new connection for the guard, or undefined if the database does not exist yet. */
+  server(): Promise<Server | undefined>;
+  /** The client ports of the database's connections, including Lockstep's. 0 if one is hidden. */
+  clientPorts(): Promise<readonly number[]>;
+  /** Whether each of these connections waits for a lock. */
+  areWaiting(ids: readonly number[]): Promise<boolean>;
+  /** Reads the schema anew after each `release`. */
+  save(): Promise<State>;
+  /** Throws unless `restore` could put this state, the current one, back. It changes nothing. */
+  rehearse(state: State): Promise<void>;
+  /**
+   * Puts back exactly these rows and sequences, without firing triggers or needing a superuser.
+   * With `marksSequences`, new ids continue from `sequenceMark` until the next `restore`.
+   */
+  restore(state: State, marksSequences?: boolean): Promise<void>;
+  /** Closes Lockstep's connection, so that the suite may drop the database. */
+  release(): Promise<void>;
+}

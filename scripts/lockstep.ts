@@ -2,11 +2,10 @@
  * The entry point of the command line. definitions/ declares the commands and their options. A command's own code is in
  * the file of its name and is loaded on use, so that `--help` and a mistyped word answer at once.
  */
-import { Command, CommanderError } from 'commander';
+import type { Command } from 'commander';
 import { forCheck } from './check/check-flags.ts';
-import { commandErrorOf } from './command/command-error.ts';
-import { type ExitCode, exitCodes } from './command/exit-codes.ts';
-import { plain, printJson } from './command/output.ts';
+import { exitCodes } from './command/exit-codes.ts';
+import { newProgram, runProgram } from './command/program.ts';
 import { addClusters } from './definitions/clusters.ts';
 import { addJudge } from './definitions/histories.ts';
 import {
@@ -21,6 +20,7 @@ import {
   addSoak,
   addVerify,
 } from './definitions/protocols.ts';
+import { addRace } from './definitions/services.ts';
 import {
   addModelChecking,
   addRepl,
@@ -29,7 +29,6 @@ import {
   type TlcWords,
 } from './definitions/specifications.ts';
 import { addReadme, addStudy } from './definitions/study.ts';
-import { version } from './repository.ts';
 import { readTlcFlags } from './tlc/tlc-flags.ts';
 import { readTranslatorFlags } from './tlc/translator-flags.ts';
 
@@ -44,36 +43,11 @@ export async function main(argv: readonly string[]): Promise<void> {
 }
 
 /** Like `main`, but installs no process-wide handler. For tests. */
-export async function run(argv: readonly string[]): Promise<void> {
-  const json = argv.includes('--json');
-  try {
+export function run(argv: readonly string[]): Promise<void> {
+  return runProgram(argv, async (json) => {
     const { words, ...tlc } = withTlcFlags(argv);
     await commands(json, tlc).parseAsync(words);
-  } catch (error) {
-    process.exitCode = report(error, json);
-  }
-}
-
-function report(error: unknown, json: boolean): ExitCode {
-  if (error instanceof CommanderError) {
-    if (error.exitCode === 0) return exitCodes.ok;
-    const message = error.message.replace(/^error: /, '');
-    if (json) printJson({ verdict: 'unknown', exitCode: exitCodes.usage, error: message });
-    return exitCodes.usage;
-  }
-  const known = commandErrorOf(error);
-  const exitCode = known?.exitCode ?? exitCodes.internal;
-  const message = error instanceof Error ? error.message : String(error);
-  const hint = known?.hint;
-  if (json) {
-    printJson({ verdict: 'unknown', exitCode, error: message, ...(hint ? { hint } : {}) });
-    return exitCode;
-  }
-  const stack = error instanceof Error ? error.stack : undefined;
-  const text =
-    known !== undefined ? `lockstep: ${message}` : `lockstep: internal error\n${stack ?? message}`;
-  process.stderr.write(`${plain(text)}\n${hint === undefined ? '' : `${plain(hint)}\n`}`);
-  return exitCode;
+  });
 }
 
 function withTlcFlags(argv: readonly string[]): TlcWords & { readonly words: readonly string[] } {
@@ -97,19 +71,7 @@ The manual is in the package: docs/getting-started.md, or docs/agents.md for a
 coding agent. To test ordinary async code, see docs/concurrent.md.`;
 
 function commands(json: boolean, tlc: TlcWords): Command {
-  const program = new Command('lockstep')
-    .description(introduction)
-    .version(version(), '--version', 'print the version')
-    .configureHelp({ subcommandTerm })
-    .exitOverride()
-    .showHelpAfterError(
-      '(lockstep --help lists the commands; lockstep <command> --help lists the options)',
-    )
-    .configureOutput({
-      writeErr: (text) => {
-        if (!json) process.stderr.write(plain(text));
-      },
-    });
+  const program = newProgram(introduction, json).configureHelp({ subcommandTerm });
   startGroup(program, 'Verify a protocol', 'verify saga');
   addList(program);
   addVerify(program);
@@ -128,6 +90,8 @@ function commands(json: boolean, tlc: TlcWords): Command {
   addSearchThread(program);
   startGroup(program, 'Check a history', 'judge history.edn --object register');
   addJudge(program);
+  startGroup(program, 'Test a service', 'race -- npm test');
+  addRace(program);
   startGroup(program, 'Run a cluster', 'run raft');
   addClusters(program);
   startGroup(program, 'Study', 'study two-phase-commit --open');

@@ -17,7 +17,7 @@ export const library = join(root, 'specs', 'lib');
 /**
  * A folder under `out/` in the working folder. Lockstep's own folder may belong to another user.
  */
-export function outFolder(name: 'latest' | 'failures' | 'run' | 'test-drive'): string {
+export function outFolder(name: 'latest' | 'failures' | 'run' | 'test-drive' | 'race'): string {
   return resolve('out', name);
 }
 
@@ -34,6 +34,14 @@ export function version(): string {
 export function shortPath(path: string): string {
   const inside = relative(process.cwd(), path) || '.';
   return inside.startsWith('..') ? path : inside;
+}
+
+/** The nearest folder with a `.git`, or else the working folder. */
+export function repositoryRoot(): string {
+  for (let folder = process.cwd(); ; folder = dirname(folder)) {
+    if (existsSync(join(folder, '.git'))) return folder;
+    if (folder === dirname(folder)) return process.cwd();
+  }
 }
 
 /** Names of the folders under models/ that hold a model.ts, sorted. */

@@ -18,7 +18,9 @@ export function stackFrames(): readonly string[] {
   return stack.split('\n').slice(1);
 }
 
-function locationOf(frame: string): { file: string; path: string; line: number } | undefined {
+export function locationOf(
+  frame: string,
+): { file: string; path: string; line: number } | undefined {
   const [, file, at] = /^\s*at (?:async )?(?:.*? \()?(.*):(\d+):\d+\)?$/.exec(frame) ?? [];
   if (!file) return undefined;
   const path = file.replace(/^file:\/\/|\?.*/g, '').replaceAll('\\', '/');

@@ -18,6 +18,11 @@ type Order = readonly Operation<Input>[];
  */
 type Timing = 'start' | 'end' | 'apart' | undefined;
 
+/** For each row that differs: how many more of it a run leaves than the closest serial order. */
+export type Surplus = ReadonlyMap<string, number>;
+
+type SerialFinding = Finding & { readonly surplus?: Surplus };
+
 type Observed = Pick<Recording, 'history' | 'tables' | 'finding' | 'lastMillis'>;
 
 /** The orders that are tried for one run, and the serial runs that are remembered. */
@@ -88,7 +93,7 @@ export class Serial {
   }
 
   /** What it cannot decide becomes the run's doubt, so that the search goes on. */
-  async check(actual: Recording): Promise<Finding | undefined> {
+  async check(actual: Recording): Promise<SerialFinding | undefined> {
     if (actual.history.some(({ output }) => output !== undefined) || rowsOf(actual).length > 0)
       actual.tried.add('object');
     if (actual.tables === undefined)
@@ -101,7 +106,7 @@ export class Serial {
     return undefined;
   }
 
-  async #decide(actual: Recording): Promise<Finding | undefined> {
+  async #decide(actual: Recording): Promise<SerialFinding | undefined> {
     const tried = await this.#search(actual, undefined);
     if (tried === undefined) return undefined;
     let isSteady = true;
@@ -148,7 +153,8 @@ export class Serial {
         );
     const [order = []] = nearest;
     const serial = await this.#observe(actual, order, undefined);
-    return violation('not serial', this.#explain(actual, order, serial));
+    const surplus = this.#surplus(actual, serial);
+    return { ...violation('not serial', this.#explain(actual, order, serial)), surplus };
   }
 
   /** A call may take effect at any time while it is open. Returns whether the outcome changes if the calls are further apart, or closer. */
@@ -285,8 +291,7 @@ export class Serial {
     );
   }
 
-  #rowDifferences(actual: Observed, serial: Observed): readonly string[] {
-    if (actual.tables !== undefined && serial.tables === undefined) return ['the run does not end'];
+  #surplus(actual: Observed, serial: Observed): Surplus {
     const surplus = new Map<string, number>();
     for (const [run, sign] of [
       [actual, 1],
@@ -294,12 +299,15 @@ export class Serial {
     ] as const)
       for (const row of this.#generated.rows(rowsOf(run)))
         surplus.set(row, (surplus.get(row) ?? 0) + sign);
-    return [...surplus]
-      .filter(([, count]) => count !== 0)
-      .map(
-        ([row, count]) =>
-          `${count > 0 ? 'this run' : 'that order'} leaves ${Math.abs(count)} more of ${excerpt(row, 200)}`,
-      );
+    return new Map([...surplus].filter(([, count]) => count !== 0));
+  }
+
+  #rowDifferences(actual: Observed, serial: Observed): readonly string[] {
+    if (actual.tables !== undefined && serial.tables === undefined) return ['the run does not end'];
+    return [...this.#surplus(actual, serial)].map(
+      ([row, count]) =>
+        `${count > 0 ? 'this run' : 'that order'} leaves ${Math.abs(count)} more of ${excerpt(row, 200)}`,
+    );
   }
 
   #explain(actual: Recording, order: Order, serial: Observed): string {

@@ -74,12 +74,12 @@ export {
   fails,
   findingsOf,
 } from './report/findings.ts';
-export { junit } from './report/junit.ts';
+export { junit, junitOf } from './report/junit.ts';
 export { markup } from './report/markup.ts';
 export { mermaid } from './report/mermaid.ts';
 export { reportPage } from './report/page.ts';
 export { noMutants, survivingSides, type Flags, partTable } from './report/part-table.ts';
-export { type PlaceInModel, type SourceOf, sarif } from './report/sarif.ts';
+export { type PlaceInModel, type SourceOf, sarif, sarifOf } from './report/sarif.ts';
 export { spaceTime } from './report/space-time.ts';
 export { theme } from './report/theme.ts';
 export { type Accounted, notCheckedRemark } from './result/accounts.ts';

@@ -7,7 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { PlaceInModel, SourceOf } from '../../harness/conformance/api.ts';
 import { filesIn, pathFrom, textOf } from '../../harness/files.ts';
 import { modelFile } from '../models/located-model.ts';
-import { readText, root, shortPath } from '../repository.ts';
+import { readText, repositoryRoot, root, shortPath } from '../repository.ts';
 
 const modelPath = (word: string): string =>
   modelFile(word) ?? join(root, 'models', word, 'model.ts');
@@ -31,14 +31,6 @@ export const placeInModel: PlaceInModel = (word, text) => {
   }
   return begin;
 };
-
-/** The nearest folder with a `.git`, or else the working folder. */
-function repositoryRoot(): string {
-  for (let folder = process.cwd(); ; folder = dirname(folder)) {
-    if (existsSync(join(folder, '.git'))) return folder;
-    if (folder === dirname(folder)) return process.cwd();
-  }
-}
 
 /**
  * Reads each file once. A file outside the repository keeps its absolute path. `named`: the

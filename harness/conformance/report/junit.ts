@@ -23,9 +23,17 @@ export function junit({ protocols }: VerifyResult): string {
       cases.map((each) => ({ name: part, ...each })),
     ),
   }));
+  return junitOf('verify', suites);
+}
+
+/** The same for the test suites of any command. */
+export function junitOf(
+  command: string,
+  suites: readonly { readonly name: string; readonly cases: readonly Case[] }[],
+): string {
   const all = suites.flatMap(({ cases }) => cases);
   const text = markup`<?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="lockstep verify" ${countsOf(all)}>
+<testsuites name="lockstep ${command}" ${countsOf(all)}>
 ${suites.map(
   ({ name, cases }) => markup`<testsuite name="${name}" ${countsOf(cases)}>
 ${cases.map((each) => caseOf(name, each))}</testsuite>

@@ -3,7 +3,7 @@
  * thread flow through the .tla and .ts files. GitHub rejects a file in which any result lacks a location, so other
  * findings are located in the model or in its list of mutants. Passing checks are not included.
  */
-import type { Location, Log, Message, Result } from 'sarif';
+import type { Location, Log, Message, ReportingDescriptor, Result } from 'sarif';
 import type { Failure } from '../result/result.ts';
 import type { Place, SceneStep } from '../result/scene.ts';
 import type { VerifyResult } from '../result/verify-result.ts';
@@ -46,18 +46,14 @@ export function sarif(
   placeOf = inModel,
   sourceOf = unread,
 ): string {
-  const driver = {
-    name: 'lockstep',
-    version,
-    rules: Object.entries(partTable).map(([id, { claim }]) => ({
-      id,
-      shortDescription: { text: claim },
-      fullDescription: { text: `${claim} A result means that the check did not confirm this.` },
-      help: {
-        text: `${claim} out/latest/report.html has the whole report of a result, and the command that repeats it.`,
-      },
-    })),
-  };
+  const rules = Object.entries(partTable).map(([id, { claim }]) => ({
+    id,
+    shortDescription: { text: claim },
+    fullDescription: { text: `${claim} A result means that the check did not confirm this.` },
+    help: {
+      text: `${claim} out/latest/report.html has the whole report of a result, and the command that repeats it.`,
+    },
+  }));
   const results = result.protocols.flatMap((protocol) => {
     const { name } = protocol;
     const locator: Locator = {
@@ -66,6 +62,45 @@ export function sarif(
     };
     return findingsOf(protocol).map((finding) => resultOf(name, finding, locator));
   });
+  return logOf(version, rules, results);
+}
+
+/** A finding of another command, with the places that lead to it. */
+export interface PlacedFinding {
+  readonly summary: string;
+  readonly report: string;
+  readonly at: Place;
+  readonly flow: readonly { readonly text: string; readonly places: readonly Place[] }[];
+}
+
+/** Formats the findings of a command that has one rule. */
+export function sarifOf(
+  version: string,
+  { id, claim }: { readonly id: string; readonly claim: string },
+  findings: readonly PlacedFinding[],
+  sourceOf: (file: string) => ReturnType<SourceOf>,
+): string {
+  const text = { text: claim };
+  const location = (place: Place): Location => locationOf(place, sourceOf(place.file));
+  const results = findings.map(
+    ({ summary, report, at, flow }): Result => ({
+      ruleId: id,
+      level: 'error',
+      message: messageOf(summary),
+      locations: [location(at)],
+      ...flowOf(flow, { location }),
+      properties: { story: report },
+    }),
+  );
+  return logOf(
+    version,
+    [{ id, shortDescription: text, fullDescription: text, help: text }],
+    results,
+  );
+}
+
+function logOf(version: string, rules: ReportingDescriptor[], results: Result[]): string {
+  const driver = { name: 'lockstep', version, rules };
   const log: Log = {
     $schema: schema,
     version: '2.1.0',
@@ -127,7 +162,7 @@ function placesOf({ tla, code }: SceneStep): readonly Place[] {
 /** A step without a source location borrows that of the previous step, or else of the next. */
 function flowOf(
   steps: readonly { readonly text: string; readonly places: readonly Place[] }[],
-  locator: Locator,
+  locator: Pick<Locator, 'location'>,
 ): Pick<Result, 'codeFlows'> {
   let last = steps.find(({ places }) => places.length > 0)?.places[0];
   if (last === undefined) return {};

@@ -1,0 +1,37 @@
+/** The name of a request's route, and the values in it that must stay out of reports. */
+import type { IncomingMessage } from 'node:http';
+import { isSecretName } from '../secrets.ts';
+
+/** What Express, Koa and Fastify know of the route. */
+export interface Routed {
+  readonly params?: unknown;
+  readonly route?: { readonly path?: unknown };
+  readonly routeOptions?: { readonly url?: unknown };
+}
+
+/** An id, a token or an address, as opposed to a word or a version. */
+export const isValue = (segment: string): boolean =>
+  !/^(v\d+(\.\d+)?|[a-z]+\d|\dfa|[a-z_.:-]{0,30})$/i.test(segment) || /([A-Z].*){5}/.test(segment);
+
+export function routeOf(method: string, url: string, routed: Routed): string {
+  const segments = url.replace(/\/?(\?.*)?$/s, '').split('/');
+  const pattern = routed.routeOptions?.url ?? routed.route?.path;
+  const isPlain = typeof pattern === 'string' && !/[*?({]/.test(pattern);
+  // The pattern of a mounted router covers only the end of the path.
+  const known = isPlain ? pattern.split('/').filter(Boolean) : [];
+  const rest = segments.slice(0, Math.max(1, segments.length - known.length));
+  const named = rest.map((segment) => (isValue(segment) ? ':id' : segment));
+  return `${method} ${[...named, ...known].join('/') || '/'}`;
+}
+
+export function secretsOf(
+  { headers }: IncomingMessage,
+  url: string,
+  body: Buffer,
+): readonly string[] {
+  const text = `${url} ${body.toString('utf8', 0, 100_000)}`;
+  const fields = [...text.matchAll(/(?<![\w-])([\w-]{1,60})(?:"\s*:\s*"|=)([^"&\s]+)/g)];
+  return [...Object.entries(headers), ...fields.map(([, name, value]) => [name!, value] as const)]
+    .filter(([name]) => isSecretName(name))
+    .flatMap(([, value]) => String(value).split(/[\s;,=]+/));
+}

@@ -1,0 +1,122 @@
+/** Records the responses to a request's own HTTP calls, and gives them to its repetitions. */
+import http from 'node:http';
+import { memorySocket } from './memory-socket.ts';
+import { recordedRequests, refusalOf } from './outside-calls.ts';
+import { current, type HttpCall, patch, type Work } from './work.ts';
+
+const framingHeaders = /^(content-length|transfer-encoding|connection)$/i;
+const statusesWithoutBody = [204, 205, 304];
+
+function newCall(method: string, host: string, path: string): HttpCall {
+  return { host, target: `${method.toUpperCase()} ${host}${path.replace(/\?.*/s, '')}` };
+}
+
+/** Each recorded response is given once. */
+function takeResponse(work: Work, { target }: HttpCall): HttpCall['response'] {
+  const at = work.calls.findIndex((call) => call.target === target && call.response);
+  return at < 0 ? undefined : work.calls.splice(at, 1)[0]!.response;
+}
+
+/** Calls `onChunk` for each part of a stream's content, and with null at its end. */
+export function tap(stream: object, onChunk: (chunk: Buffer | null) => void): void {
+  patch(stream, 'push', (push) => (chunk, encoding) => {
+    onChunk(chunk === null ? null : Buffer.from(chunk, encoding));
+    return push.call(stream, chunk, encoding);
+  });
+}
+
+export function pairsOf(raw: readonly string[]): [string, string][] {
+  return raw.flatMap((name, at): [string, string][] => (at % 2 ? [] : [[name, raw[at + 1]!]]));
+}
+
+/** An HTTP/1.1 message with a body of known length. */
+export function messageOf(first: string, headers: [string, string][], body: Buffer): Buffer {
+  const lines = [
+    first,
+    ...headers.flatMap(([name, value]) => (framingHeaders.test(name) ? [] : `${name}: ${value}`)),
+    `Content-Length: ${body.length}`,
+    'Connection: close',
+  ];
+  return Buffer.concat([Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1'), body]);
+}
+
+function record(request: http.ClientRequest, call: HttpCall): void {
+  recordedRequests.add(request);
+  // A listener of `response` would keep Node from discarding a body that nobody reads.
+  patch(request, 'emit', (emit) => (event, ...args) => {
+    const [response] = args as [http.IncomingMessage];
+    const chunks: Buffer[] = [];
+    if (event === 'response')
+      tap(response, (chunk) => {
+        if (chunk !== null) return void chunks.push(chunk);
+        const headers = pairsOf(response.rawHeaders);
+        call.response = { status: response.statusCode!, headers, body: Buffer.concat(chunks) };
+      });
+    return emit.call(request, event, ...args);
+  });
+}
+
+function answer(request: http.ClientRequest, work: Work, call: HttpCall): void {
+  const response = takeResponse(work, call);
+  const error = response === undefined ? refusalOf(call.host) : undefined;
+  const socket = memorySocket();
+  request.onSocket(socket);
+  request.once('socket', () => {
+    if (response === undefined) return void socket.destroy(error);
+    const { status, headers, body } = response;
+    socket.push(messageOf(`HTTP/1.1 ${status} ${http.STATUS_CODES[status]}`, headers, body));
+  });
+}
+
+function patchAgents(): void {
+  patch(
+    http.Agent.prototype,
+    'addRequest',
+    (addRequest) =>
+      function (request: http.ClientRequest, ...rest) {
+        const work = current.getStore();
+        if (work === undefined) return addRequest.call(this, request, ...rest);
+        const host = String(request.getHeader('host') ?? request.host);
+        const call = newCall(request.method, host, request.path);
+        if (work.isRepetition) return answer(request, work, call);
+        work.calls.push(call);
+        record(request, call);
+        // The callbacks of the request still belong to the work, but its connection does not.
+        patch(request, 'emit', (emit) => (...args) => {
+          return current.run(work, () => emit.apply(request, args));
+        });
+        return current.run(undefined, () => addRequest.call(this, request, ...rest));
+      },
+  );
+}
+
+function patchFetch(): void {
+  patch(globalThis, 'fetch', (fetch) => async (input, init) => {
+    const work = current.getStore();
+    const url = work && URL.parse(String(input?.url ?? input));
+    if (!work || !url) return fetch(input, init);
+    const call = newCall(init?.method ?? input.method ?? 'GET', url.host, url.pathname);
+    if (work.isRepetition) {
+      const { status, headers, body } = takeResponse(work, call) ?? {};
+      if (status === undefined) throw refusalOf(call.host);
+      const content = statusesWithoutBody.includes(status) ? null : body;
+      return new Response(content, { status, headers: headers! });
+    }
+    work.calls.push(call);
+    const response: Response = await current.run(undefined, () => fetch(input, init));
+    const { status, headers } = response;
+    const keep = (body: ArrayBuffer): void => {
+      call.response = { status, headers: [...headers], body: Buffer.from(body) };
+    };
+    response
+      .clone()
+      .arrayBuffer()
+      .then(keep, () => {});
+    return response;
+  });
+}
+
+export function recordHttpCalls(): void {
+  patchAgents();
+  if (typeof globalThis.fetch === 'function') patchFetch();
+}

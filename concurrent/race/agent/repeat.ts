@@ -1,0 +1,39 @@
+/** Sends a recorded request again, through a socket in memory, so its server need not listen. */
+import https from 'node:https';
+import type { Repetition } from '../protocol.ts';
+import { isSecretName } from '../secrets.ts';
+import { messageOf } from './http-calls.ts';
+import { memorySocket } from './memory-socket.ts';
+import { afterEnd, recorded, repetitions } from './requests.ts';
+import { trace } from './source-lines.ts';
+import { newWork } from './work.ts';
+
+/** Resolves with the status, or with 0 if the application closes the connection instead. */
+export function repeat({ id, of, beside, path, isTraced }: Repetition): Promise<number> {
+  const request = recorded.get(of)!;
+  const host = recorded.get(beside)!;
+  const work = newWork(id, request.work);
+  const headers =
+    path === undefined
+      ? request.headers
+      : [
+          ...request.headers.filter(([name]) => !isSecretName(name)),
+          ...host.headers.filter(([name]) => isSecretName(name)),
+        ];
+  const socket = memorySocket(host.connection);
+  const endTracing = isTraced ? trace(work) : undefined;
+  return new Promise<number>((resolve) => {
+    socket.once('close', () => resolve(0)).once('finish', () => socket.destroy());
+    repetitions.set(socket, (response) => {
+      afterEnd(response, () => resolve(response.statusCode));
+      return work;
+    });
+    host.server.emit(
+      host.server instanceof https.Server ? 'secureConnection' : 'connection',
+      socket,
+    );
+    const first = `${request.method} ${path ?? request.url} HTTP/1.1`;
+    const sent = headers.filter(([name]) => !/^expect$/i.test(name));
+    socket.push(messageOf(first, sent, Buffer.concat(request.body)));
+  }).finally(endTracing);
+}

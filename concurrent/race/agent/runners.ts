@@ -1,0 +1,42 @@
+/** Gives a test runner one worker, and keeps it from counting a race as part of a test's time. */
+import { realpathSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { isMainThread } from 'node:worker_threads';
+import { pausedMillis } from './pause.ts';
+import { patch } from './work.ts';
+
+/** Each flag is added unless the command line matches its pattern. */
+const flags: readonly (readonly [script: RegExp, given: RegExp, flag: string])[] = [
+  [/\/jest(-cli)?\/bin\/jest\.js$/, /^(-i|-w|--run-?in-?band|--max-?workers)/i, '--runInBand'],
+  [/\/vitest\/vitest\.mjs$/, /file-?parallelism/i, '--no-file-parallelism'],
+  [/\/vitest\/vitest\.mjs$/, /^--test-?timeout/i, '--testTimeout=300000'],
+  [/\/vitest\/vitest\.mjs$/, /^--hook-?timeout/i, '--hookTimeout=300000'],
+];
+
+/** Mocha also compares the duration of a test with its timeout after the test has ended. */
+function extendMocha(script: string): void {
+  const root = /^.*\/node_modules\/mocha\//.exec(script)?.[0];
+  if (root === undefined) return;
+  patch(
+    createRequire(script)(`${root}lib/runnable`).prototype,
+    'timeout',
+    (timeout) =>
+      function (...args) {
+        const value = timeout.apply(this, args);
+        return args.length === 0 && value > 0 ? value + Math.ceil(pausedMillis()) : value;
+      },
+  );
+}
+
+export function adjustRunner(): void {
+  if (!isMainThread) return;
+  try {
+    const script = realpathSync(process.argv[1]!).replaceAll('\\', '/');
+    for (const [runner, given, flag] of flags)
+      if (runner.test(script) && !process.argv.some((word) => given.test(word)))
+        process.argv.push(flag);
+    extendMocha(script);
+  } catch {
+    // There is no script, or Mocha has another layout. Its timers are still paused.
+  }
+}

@@ -1,0 +1,52 @@
+/**
+ * Finds the application's lines behind a statement. When a driver writes it, they have left the
+ * stack, so a traced request keeps the stack of every asynchronous operation that it starts.
+ */
+import { createHook } from 'node:async_hooks';
+import { isAbsolute } from 'node:path';
+import { locationOf } from '../../control/source-line.ts';
+import type { Place } from '../protocol.ts';
+import { current, type Work } from './work.ts';
+
+const framesMax = 60;
+/** The innermost line is often a wrapper of the driver, so its callers are kept too. */
+const placesMax = 3;
+
+function capture(limit: number): Error {
+  const usual = Error.stackTraceLimit;
+  Error.stackTraceLimit = limit;
+  const error = new Error();
+  Error.stackTraceLimit = usual;
+  return error;
+}
+
+/** It reads the text of the stack, so the source maps of a test runner apply. */
+function placesOf({ stack }: Error): readonly Place[] {
+  const all = String(stack)
+    .split('\n')
+    .flatMap((frame) => locationOf(frame) ?? []);
+  return all
+    .filter(({ path }) => path !== all[0]!.path && isAbsolute(path))
+    .filter(({ path }) => !path.includes('/node_modules/'))
+    .map(({ path, line }) => ({ file: path, line }));
+}
+
+/** Whether the caller of the calling function is the application's own code. */
+export const isCalledByApplication = (): boolean => placesOf(capture(4)).length > 0;
+
+const hook = createHook({ init: () => void current.getStore()?.stacks?.push(capture(framesMax)) });
+let traced = 0;
+
+/** Returns a function that ends the tracing. */
+export function trace(work: Work): () => void {
+  work.stacks = [];
+  if (traced++ === 0) hook.enable();
+  return () => {
+    if (--traced === 0) hook.disable();
+  };
+}
+
+export function lastPlaces({ stacks = [] }: Work): readonly Place[] {
+  const last = stacks.findLast((stack) => placesOf(stack).length > 0);
+  return last === undefined ? [] : placesOf(last).slice(0, placesMax);
+}

@@ -1,0 +1,59 @@
+/** The command's end of the sockets to its agents. */
+import { once } from 'node:events';
+import net from 'node:net';
+import {
+  type AgentMethods,
+  agentOf,
+  type CommandMethods,
+  connectMethods,
+  type Remote,
+} from './protocol.ts';
+
+export class Agents {
+  readonly #server = net.createServer();
+  readonly #all = new Map<net.Socket, Remote<AgentMethods>>();
+  readonly #byId = new Map<string, Remote<AgentMethods>>();
+
+  async listen(path: string, listener: CommandMethods): Promise<void> {
+    this.#server.on('connection', (socket) => {
+      const open = new Set<string>();
+      const methods: CommandMethods = {
+        begin: (id) => {
+          this.#byId.set(agentOf(id), ask);
+          open.add(id);
+          listener.begin(id);
+        },
+        answered(id, answer) {
+          open.delete(id);
+          return listener.answered(id, answer);
+        },
+        abandon(id) {
+          open.delete(id);
+          listener.abandon(id);
+        },
+      };
+      const ask = connectMethods<AgentMethods>(socket, methods);
+      this.#all.set(socket, ask);
+      socket.on('close', () => {
+        this.#all.delete(socket);
+        for (const id of open) listener.abandon(id);
+      });
+    });
+    await once(this.#server.listen(path), 'listening');
+  }
+
+  /** The agent that has received this request. */
+  of(id: string): Remote<AgentMethods> {
+    return this.#byId.get(agentOf(id))!;
+  }
+
+  /** It does not wait, because a process may be blocked, as in `spawnSync`. */
+  pause(isPaused: boolean): void {
+    for (const ask of this.#all.values()) ask('pause', isPaused).catch(() => {});
+  }
+
+  close(): void {
+    this.#server.close();
+    for (const socket of this.#all.keys()) socket.destroy();
+  }
+}

@@ -1,0 +1,66 @@
+/** The adapter for PostgreSQL. */
+import type pg from 'pg';
+import { openPostgres } from '../../services/databases/postgres.ts';
+import { Refusal } from '../../services/databases/server.ts';
+import type { Adapter } from './adapter.ts';
+import { requireDriver } from './driver.ts';
+import { PostgresRows, type PostgresState } from './postgres-rows.ts';
+import { PostgresWire } from './postgres-wire.ts';
+
+/** Values must survive their text form, and a lock of the suite must not block Lockstep for ever. */
+const settings = `set extra_float_digits = 3; set datestyle = iso; set timezone = utc; set jit = off;
+  set synchronous_commit = off; set statement_timeout = 0; set lock_timeout = '5s'`;
+const portsQuery = `select coalesce(client_port, 0) as port from pg_stat_activity
+  where datname = current_database() and usesysid is not null and coalesce(backend_type, 'client backend') = 'client backend'`;
+const waitingQuery = `select bool_and(cardinality(pg_blocking_pids(id) || pg_safe_snapshot_blocking_pids(id)) > 0) as waits
+  from unnest($1::int[]) id`;
+const noSuchDatabase = '3D000';
+
+export function postgresAdapter(url: string): Adapter<PostgresState> {
+  const { Client } = requireDriver<typeof pg>('pg');
+  const newClient = (): pg.Client => new Client({ connectionString: url }).on('error', () => {});
+  const { host, port, database = '' } = newClient();
+  let connection: Promise<pg.Client> | undefined;
+  let reader: Promise<PostgresRows> | undefined;
+  const connect = async (): Promise<pg.Client> => {
+    const client = newClient();
+    await client.connect();
+    await client.query(settings);
+    return client;
+  };
+  const admin = (): Promise<pg.Client> => (connection ??= connect());
+  /** The server's detail may quote a row, so only its message is kept. */
+  const withRows = <T>(use: (rows: PostgresRows) => Promise<T>): Promise<T> => {
+    reader ??= admin().then(PostgresRows.open);
+    return reader.then(use).catch((error) => {
+      throw error instanceof Refusal ? error : new Refusal(`PostgreSQL says: ${error.message}`);
+    });
+  };
+  const release = async (): Promise<void> => {
+    const open = connection;
+    connection = undefined;
+    reader = undefined;
+    await open?.then((client) => client.end()).catch(() => {});
+  };
+  return {
+    name: 'PostgreSQL',
+    address: host.startsWith('/')
+      ? { host: 'localhost', port: `${host}/.s.PGSQL.${port}` }
+      : { host, port: `tcp ${port}` },
+    database,
+    wire: () => new PostgresWire(),
+    server: () =>
+      admin()
+        .finally(release)
+        .then(
+          () => openPostgres(url, true),
+          (error) => (error.code === noSuchDatabase ? undefined : Promise.reject(error)),
+        ),
+    clientPorts: async () => (await (await admin()).query(portsQuery)).rows.map((row) => row.port),
+    areWaiting: async (ids) => (await (await admin()).query(waitingQuery, [ids])).rows[0].waits,
+    save: () => withRows((rows) => rows.save()),
+    rehearse: (state) => withRows((rows) => rows.rehearse(state)),
+    restore: (state, marks = false) => withRows((rows) => rows.restore(state, marks)),
+    release,
+  };
+}

@@ -1,0 +1,37 @@
+/** The checks that keep a race from costing anybody's rows. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { hasOtherClient, Ownership } from '../services/databases/ownership.ts';
+import { Refusal } from '../services/databases/server.ts';
+import type { Adapter } from './databases/adapter.ts';
+import type { DatabaseProxy } from './proxy.ts';
+
+/** A server still lists a connection for a moment after its client has closed it. */
+const closingMillis = 300;
+
+export const encrypted = 'a connection to the database is encrypted or compressed';
+
+/** Throws a Refusal if the database looks like somebody's work. */
+export async function requireOwnDatabase(adapter: Adapter, isDisposable: boolean): Promise<void> {
+  const server = await adapter.server();
+  if (server === undefined) return;
+  try {
+    await server.usage();
+    await new Ownership(server)
+      .guard(async () => {}, isDisposable)
+      .catch((error: Error) => {
+        const advice = /give env\.database the option disposable: true/;
+        throw new Refusal(error.message.replace(advice, 'add --disposable'));
+      });
+  } finally {
+    server.close();
+  }
+}
+
+/** A write that the proxy cannot hold back would be lost when the rows are put back. */
+export async function requireNoBypass(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
+  if ([...proxy.links].some(({ wire }) => wire.isOpaque)) throw new Refusal(encrypted);
+  const isBypassed = async (): Promise<boolean> =>
+    hasOtherClient(adapter.address, await adapter.clientPorts());
+  if ((await isBypassed()) && (await sleep(closingMillis).then(isBypassed)))
+    throw new Refusal('another program is connected to the database, and its writes could be lost');
+}

@@ -1,0 +1,80 @@
+/**
+ * Presents the runs of a pair to `Serial`, which compares their rows. Statuses are left out of the
+ * comparison. A request with an error status may be missing from the order, if it left no rows.
+ */
+import type { Operation } from '../../harness/consistency/history.ts';
+import type { Finding } from '../finding.ts';
+import type { Tables } from '../oracles/generated.ts';
+import { Serial, type Surplus } from '../oracles/serial.ts';
+import { type Input, Recording } from '../run/recording.ts';
+import type { Side } from './schedules.ts';
+
+/** Plays these requests one at a time, from the rows at the start, and returns the final rows. */
+export type PlaySerial = (order: readonly Side[], marksSequences: boolean) => Promise<Tables>;
+
+/** One repeat also starts from other ids, to find the values that are derived from an id. */
+const markedSeed = 2;
+/** Above the seeds of `Serial`'s own repeats, so that each run gets a repeat that is made after it. */
+const firstSeed = 100;
+
+export const isError = (status: number): boolean => status >= 400 || status === 0;
+
+export class Oracle {
+  readonly #serial: Serial;
+  readonly #start: Tables;
+  readonly #areTwins: boolean;
+  readonly #began = performance.now();
+  /** The tables that some run has changed. The others are equal in all runs, and may be large. */
+  readonly #changed = new Set<string>();
+  readonly #views: Record<string, readonly unknown[]>[] = [];
+  #seed = firstSeed;
+
+  constructor(start: Tables, areTwins: boolean, play: PlaySerial) {
+    this.#start = start;
+    this.#areTwins = areTwins;
+    this.#serial = new Serial(async ({ clients, seed, marksSequences = false }) => {
+      const calls = clients[0]!.filter(({ type }) => type !== '');
+      const order = calls.map(({ type }) => Number(type) as Side);
+      const tables = await play(order, marksSequences || seed === markedSeed);
+      return this.#recording(order, [], tables);
+    });
+  }
+
+  /** Undefined if some serial order leaves these rows. */
+  async check(
+    statuses: readonly number[],
+    tables: Tables,
+  ): Promise<(Finding & { readonly surplus?: Surplus }) | undefined> {
+    const actual = this.#recording([0, 1], statuses, tables);
+    actual.seed = this.#seed++;
+    return (await this.#serial.check(actual)) ?? actual.doubt;
+  }
+
+  /** Must be called for each run, before its rows are compared. */
+  noteChanged(tables: Iterable<string>): void {
+    for (const table of tables) {
+      if (this.#changed.has(table)) continue;
+      this.#changed.add(table);
+      for (const view of this.#views) view[table] = this.#start[table] ?? [];
+    }
+  }
+
+  #recording(order: readonly Side[], statuses: readonly number[], tables: Tables): Recording {
+    const recording = new Recording(false);
+    for (const [at, side] of order.entries()) {
+      const input: Input = { type: String(this.#areTwins ? 0 : side) };
+      const ending: Pick<Operation, 'outcome' | 'return'> = isError(statuses[at] ?? 200)
+        ? { outcome: 'info', return: Infinity }
+        : { outcome: 'ok', return: 1 };
+      recording.history.push({ process: `c${side + 1}`, input, invoke: 0, ...ending });
+      recording.argumentsOf.set(input, []);
+      recording.times.set(input, { start: 0, end: 0 });
+    }
+    const view = Object.fromEntries([...this.#changed].map((name) => [name, tables[name] ?? []]));
+    this.#views.push(view);
+    recording.tables = view;
+    // The clock is real, so times may differ by as much as the whole race has taken.
+    recording.lastMillis = performance.now() - this.#began;
+    return recording;
+  }
+}

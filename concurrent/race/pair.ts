@@ -1,0 +1,168 @@
+/** Races two requests from one state of the database, and confirms what it finds. */
+import type { Tables } from '../oracles/generated.ts';
+import type { Surplus } from '../oracles/serial.ts';
+import { Refusal } from '../services/databases/server.ts';
+import type { Saved, Statement } from './databases/adapter.ts';
+import { Oracle } from './oracle.ts';
+import { type Plan, type Played, Run, type Stage } from './run.ts';
+import { type Schedule, type Side, schedulesFor } from './schedules.ts';
+import { type Changes, changesBetween, type Member, mentions } from './write.ts';
+
+/** A schedule must fail this many more times before it is reported. */
+const confirmations = 2;
+const stallMillisMin = 100;
+const tooManyRequests = 429;
+
+export interface Failure extends Played {
+  readonly surplus: Surplus;
+}
+
+export interface PairResult {
+  readonly failure?: Failure;
+  /** Why passing proves too little. */
+  readonly doubt?: string | undefined;
+  /** The pairs of statuses that no serial order gives, although the rows were right. */
+  readonly oddStatuses: readonly string[];
+}
+
+interface Outcome extends Played {
+  readonly tables: Tables;
+  readonly changes: Changes;
+}
+
+export class Pair {
+  /** The concurrent runs so far. */
+  runs = 0;
+  readonly #stage: Stage;
+  readonly #members: readonly [Member, Member];
+  readonly #start: Saved;
+  readonly #areTwins: boolean;
+  readonly #oracle: Oracle;
+  readonly #alone: Outcome[] = [];
+
+  constructor(stage: Stage, members: readonly [Member, Member], start: Saved) {
+    this.#stage = stage;
+    this.#members = members;
+    this.#start = start;
+    this.#areTwins = members[0] === members[1];
+    this.#oracle = new Oracle(
+      start.tables,
+      this.#areTwins,
+      async (order, marks) => (await this.#serial(order, marks)).tables,
+    );
+  }
+
+  /** Plays each request alone. Returns why they are no pair in this state, if they are none. */
+  async objection(): Promise<string | undefined> {
+    for (const side of this.#sides) {
+      const alone = await this.#serial([side]);
+      const [status] = alone.statuses;
+      const first = this.#members[side].write.status;
+      if (status !== first) return `it answers ${status} when it is repeated, and not ${first}`;
+      if (alone.changes.size === 0) return 'it changes no rows when it is repeated';
+      this.#alone.push(alone);
+    }
+    return undefined;
+  }
+
+  /** Call `objection` first. Throws a Refusal if the pair cannot be raced. */
+  async race(onRun: () => void): Promise<PairResult> {
+    const usual = await this.#serialStatuses();
+    const plan = this.#plan();
+    const lengths = [this.#alone[0]!, this.#alone.at(-1)!].map(
+      ({ sent }) => sent.filter(({ held }) => plan.endsStep!(held.statement)).length,
+    );
+    const odd = new Set<string>();
+    let doubt: string | undefined;
+    for (const schedule of schedulesFor(lengths, this.#areTwins)) {
+      const { failure, statuses } = await this.#try({ ...plan, schedule });
+      onRun();
+      if (failure === undefined) {
+        if (!usual.includes(this.#show(statuses))) odd.add(this.#show(statuses));
+        continue;
+      }
+      const confirmed = await this.#confirm(plan, schedule);
+      if (confirmed !== undefined) return { failure: confirmed, oddStatuses: [] };
+      doubt = 'one run left rows that no serial order gives, but it did not repeat';
+    }
+    await this.#requireSteady();
+    return { doubt, oddStatuses: [...odd] };
+  }
+
+  get #sides(): readonly Side[] {
+    return this.#areTwins ? [0] : [0, 1];
+  }
+
+  #show(statuses: readonly number[]): string {
+    return (this.#areTwins ? statuses.toSorted() : statuses).join(' and ');
+  }
+
+  async #serialStatuses(): Promise<readonly string[]> {
+    const all = [this.#show((await this.#serial([0, 1])).statuses)];
+    if (!this.#areTwins) all.push(this.#show((await this.#serial([1, 0])).statuses.toReversed()));
+    return all;
+  }
+
+  /** The order of two statements cannot matter if one only reads tables that neither request writes. */
+  #plan(): Plan {
+    const written = this.#alone.flatMap(({ changes }) => [...changes.keys()]);
+    const tables = Object.keys(this.#start.tables);
+    const endsStep = ({ text = '', mayWrite }: Statement): boolean =>
+      mayWrite ||
+      written.some((table) => mentions(text, table)) ||
+      !(/^(begin|start|set|show)\b/i.test(text) || tables.some((table) => mentions(text, table)));
+    const pauseMillis = Math.max(...this.#alone.map((one) => one.pauseMillis));
+    return { members: this.#members, endsStep, stallMillis: stallMillisMin + 2 * pauseMillis };
+  }
+
+  async #try(plan: Plan): Promise<Played & { readonly failure?: Failure }> {
+    const played = await this.#play(plan, false);
+    this.runs++;
+    const finding = await this.#oracle.check(played.statuses, played.tables);
+    if (finding === undefined) return played;
+    if (finding.surplus === undefined)
+      throw new Refusal('the same requests, one at a time, leave different rows each time');
+    return { ...played, failure: { ...played, surplus: finding.surplus } };
+  }
+
+  /** The last repeat is traced, which is slow, and gives the report. */
+  async #confirm(plan: Plan, schedule: Schedule): Promise<Failure | undefined> {
+    let failure: Failure | undefined;
+    for (let left = confirmations; left > 0; left--) {
+      const traced = left === 1 && { isTraced: true, stallMillis: 5 * plan.stallMillis! };
+      ({ failure } = await this.#try({ ...plan, schedule, ...traced }));
+      if (failure === undefined) return undefined;
+    }
+    await this.#requireSteady();
+    return failure;
+  }
+
+  /** State in memory, such as a cache or a counter, is not put back, and may have built up. */
+  async #requireSteady(): Promise<void> {
+    for (const side of this.#sides) {
+      const { statuses, changes } = await this.#serial([side]);
+      const first = this.#alone[side]!;
+      if (statuses[0] !== first.statuses[0] || changes.size === 0)
+        throw new Refusal('it behaves differently after many repetitions');
+    }
+  }
+
+  #serial(order: readonly Side[], marksSequences = false): Promise<Outcome> {
+    return this.#play({ members: order.map((side) => this.#members[side]) }, marksSequences);
+  }
+
+  async #play(plan: Plan, marksSequences: boolean): Promise<Outcome> {
+    const { adapter } = this.#stage;
+    await adapter.restore(this.#start, marksSequences);
+    const played = await new Run(this.#stage, plan).play();
+    if (
+      played.statuses.includes(tooManyRequests) &&
+      plan.members[0]!.write.status !== tooManyRequests
+    )
+      throw new Refusal('a rate limit answers 429. Raise that limit for tests');
+    const { tables } = await adapter.save();
+    const changes = changesBetween(this.#start.tables, tables);
+    this.#oracle.noteChanged(changes.keys());
+    return { ...played, tables, changes };
+  }
+}

@@ -1,0 +1,114 @@
+/** What the command and its agents, one in each Node process of the suite, tell each other. */
+import type { Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import type { Address } from '../services/network.ts';
+
+/** The environment variable that holds the `Settings`, as JSON. */
+export const settingsVariable = 'LOCKSTEP_RACE';
+
+export interface Settings {
+  /** The path of the command's socket. */
+  readonly control: string;
+  readonly database: Address;
+  readonly proxy: Address;
+}
+
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** What an agent knows of a request that has been answered. */
+export interface Answer {
+  readonly status: number;
+  /** `POST /users/:id`. It has no value of the request. */
+  readonly route: string;
+  readonly path: string;
+  /** Its credentials, which no report may show. */
+  readonly secrets: readonly string[];
+  /** Why it cannot be repeated, if it cannot. */
+  readonly obstacle: string | undefined;
+}
+
+/** What a request has done besides its statements. */
+export interface Effects {
+  /** Outside calls that cannot be answered from the first call. A repetition did not make them. */
+  readonly outside: readonly string[];
+  /** The hosts of those that can. */
+  readonly recorded: readonly string[];
+}
+
+export interface Repetition {
+  readonly id: string;
+  /** The recorded request. */
+  readonly of: string;
+  /** A later request, whose server receives the repetition. */
+  readonly beside: string;
+  /** Another path, to be sent with the credentials of `beside`. */
+  readonly path?: string | undefined;
+  readonly isTraced: boolean;
+}
+
+export interface AgentMethods {
+  /** Stops or continues the timers and new requests of the process. */
+  pause(isPaused: boolean): void;
+  /** Resolves with the status. */
+  repeat(repetition: Repetition): Promise<number>;
+  /** Resolves when the process has handled what it was sent, and the request's short timers. */
+  settle(id: string): Promise<Effects>;
+  /** The application's lines that a traced repetition ran last, innermost first. */
+  where(id: string): readonly Place[];
+  forget(id: string): void;
+}
+
+export interface CommandMethods {
+  begin(id: string): void;
+  /** The agent holds the answer back until this resolves. */
+  answered(id: string, answer: Answer): Promise<void>;
+  /** The request will not be answered, or its answer is a stream. */
+  abandon(id: string): void;
+}
+
+export type Remote<Methods> = <Name extends keyof Methods>(
+  name: Name,
+  ...args: Methods[Name] extends (...args: infer Args) => unknown ? Args : never
+) => Promise<Methods[Name] extends (...args: never) => infer Value ? Awaited<Value> : never>;
+
+/** Serves `own` on the socket, and returns a function that calls the methods of the other side. */
+export function connectMethods<Other>(socket: Socket, own: object): Remote<Other> {
+  const open = new Map<number, { resolve(value: never): void; reject(error: Error): void }>();
+  const send = (message: object): unknown => socket.write(`${JSON.stringify(message)}\n`);
+  const closed = (): Error => new Error('the process has ended');
+  let last = 0;
+  socket.on('error', () => {});
+  socket.on('close', () => {
+    for (const { reject } of open.values()) reject(closed());
+  });
+  const lines = createInterface({ input: socket }).on('error', () => {});
+  lines.on('line', async (line) => {
+    // A process that is killed may leave half a line.
+    if (!line.endsWith('"end":true}')) return;
+    const { id, name, args, value, error } = JSON.parse(line);
+    if (name === undefined) {
+      if (error === undefined) open.get(id)?.resolve(value as never);
+      else open.get(id)?.reject(new Error(error));
+      return void open.delete(id);
+    }
+    try {
+      send({ id, value: await Reflect.get(own, name)(...args), end: true });
+    } catch (thrown) {
+      send({ id, error: String(thrown), end: true });
+    }
+  });
+  return (name, ...args) =>
+    new Promise((resolve, reject) => {
+      if (socket.destroyed) return reject(closed());
+      open.set(++last, { resolve, reject });
+      send({ id: last, name, args, end: true });
+    });
+}
+
+/** A request's id is `<agent>.<number>`, and a repetition's `<agent>.r<number>`. */
+export const agentOf = (id: string): string => id.slice(0, id.indexOf('.'));
+
+export const isRepetition = (id: string): boolean => id.includes('.r');

@@ -1,0 +1,160 @@
+/** The proxy between the application and its database. It changes no byte, and holds statements. */
+import { once } from 'node:events';
+import net from 'node:net';
+import { Backlog } from '../services/databases/server.ts';
+import type { Address } from '../services/network.ts';
+import type { Adapter, Statement, Wire } from './databases/adapter.ts';
+import { framesOf } from './frames.ts';
+
+/** A statement that has reached the proxy. */
+export interface Held {
+  readonly statement: Statement;
+  readonly link: Link;
+  /** See `Frame`. A statement without a request may be given to one. */
+  owner: string;
+  isReleased: boolean;
+  /** Set when the server has answered. */
+  result?: string;
+}
+
+interface Listener {
+  /** Must release the statement, now or later. */
+  onStatement(held: Held): void;
+  onChange(): void;
+}
+
+/** One connection of the application, and the proxy's own to the server. */
+export class Link {
+  readonly wire: Wire;
+  /** The statements that have not been forwarded, in order. */
+  readonly queue: Held[] = [];
+  /** The statement that was forwarded last. */
+  last: Held | undefined;
+  readonly #client: net.Socket;
+  readonly #server: net.Socket;
+  #hasEnded = false;
+
+  constructor(client: net.Socket, adapter: Adapter, listener: Listener, onClose: () => void) {
+    const { host, port } = adapter.address;
+    const [, number] = /^tcp (\d+)$/.exec(port) ?? [];
+    const backlog = new Backlog();
+    let isRaw = false;
+    this.wire = adapter.wire();
+    this.#client = client;
+    this.#server = net.connect(
+      number ? { host, port: Number(number), noDelay: true } : { path: port },
+    );
+    client.on('data', (bytes: Buffer) => {
+      backlog.add(bytes);
+      for (const frame of framesOf(backlog, isRaw)) {
+        isRaw = frame.owner === '';
+        if (this.wire.isOpaque) this.#server.write(frame.bytes);
+        else for (const one of this.wire.split(frame.bytes)) this.#hold(one, frame.owner, listener);
+      }
+      listener.onChange();
+    });
+    this.#server.on('data', (bytes: Buffer) => {
+      if (!this.wire.isOpaque) this.wire.received(bytes);
+      if (this.last && !this.wire.isBusy) this.last.result ??= this.wire.result;
+      listener.onChange();
+    });
+    this.#server.pipe(client);
+    const end = (): void => {
+      this.#hasEnded = true;
+      this.#forward();
+    };
+    client.on('error', () => {});
+    client.on('end', end).on('close', () => {
+      this.#server.resume();
+      end();
+    });
+    this.#server.on('error', () => client.destroy()).on('close', onClose);
+  }
+
+  release(held: Held): void {
+    held.isReleased = true;
+    this.#forward();
+  }
+
+  destroy(): void {
+    this.#client.destroy();
+    this.#server.destroy();
+  }
+
+  #hold(statement: Statement, owner: string, listener: Listener): void {
+    const held: Held = { statement, link: this, owner, isReleased: false };
+    this.queue.push(held);
+    if (statement.text === undefined) this.release(held);
+    else listener.onStatement(held);
+  }
+
+  #forward(): void {
+    while (this.queue[0]?.isReleased) {
+      const held = this.queue.shift()!;
+      // Bytes without a text may belong to the statement before them, such as the data of a COPY.
+      if (held.statement.text !== undefined || !this.wire.isBusy) this.last = held;
+      this.wire.sent(held.statement);
+      this.#server.write(held.statement.bytes);
+    }
+    if (this.#hasEnded && this.queue.length === 0) this.#server.end();
+  }
+}
+
+export class DatabaseProxy {
+  readonly links = new Set<Link>();
+  onStatement: (held: Held) => void = (held) => held.link.release(held);
+  readonly #adapter: Adapter;
+  readonly #server = net.createServer({ noDelay: true, allowHalfOpen: true });
+  #waiting: (() => void)[] = [];
+
+  constructor(adapter: Adapter) {
+    this.#adapter = adapter;
+    const listener: Listener = {
+      onStatement: (held) => this.onStatement(held),
+      onChange: () => this.notify(),
+    };
+    this.#server.on('connection', (client) => {
+      const link = new Link(client, adapter, listener, () => {
+        this.links.delete(link);
+        this.notify();
+      });
+      this.links.add(link);
+    });
+  }
+
+  /** A server on a Unix socket may trust this user, so its proxy is at the private `path`. */
+  async listen(path: string): Promise<Address> {
+    const isTcp = this.#adapter.address.port.startsWith('tcp ');
+    await once(this.#server.listen(isTcp ? { host: '127.0.0.1', port: 0 } : { path }), 'listening');
+    const { port } = this.#server.address() as net.AddressInfo;
+    return { host: '127.0.0.1', port: isTcp ? `tcp ${port}` : path };
+  }
+
+  /** Resolves with true at the next traffic or `notify`, and with false after this time. */
+  change(millis: number): Promise<boolean> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, millis, false);
+      this.#waiting.push(() => {
+        clearTimeout(timer);
+        resolve(true);
+      });
+    });
+  }
+
+  notify(): void {
+    for (const resume of this.#waiting.splice(0)) resume();
+  }
+
+  /** Returns whether the condition came to hold in time. */
+  async until(holds: () => boolean, millis: number): Promise<boolean> {
+    const deadline = performance.now() + millis;
+    while (!holds() && performance.now() < deadline)
+      await this.change(deadline - performance.now());
+    return holds();
+  }
+
+  close(): void {
+    this.#server.close();
+    for (const link of this.links) link.destroy();
+  }
+}

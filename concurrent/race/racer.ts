@@ -1,0 +1,290 @@
+/**
+ * Follows the suite's requests. When one has changed rows, its answer is held back, it is raced
+ * against itself and against earlier writes, and the rows are put back before the suite goes on.
+ */
+import { setImmediate as turn } from 'node:timers/promises';
+import { Refusal } from '../services/databases/server.ts';
+import type { Agents } from './agents.ts';
+import { Coverage } from './coverage.ts';
+import type { Adapter, Saved } from './databases/adapter.ts';
+import { describeRace, nameOf, type Race } from './describe-race.ts';
+import { requireNoBypass } from './guard.ts';
+import { Pair } from './pair.ts';
+import type { Answer, CommandMethods, Effects } from './protocol.ts';
+import type { DatabaseProxy } from './proxy.ts';
+import type { Stage } from './run.ts';
+import { type Observed, Traffic } from './traffic.ts';
+import { changesBetween, type Member, partnersOf, type Write } from './write.ts';
+
+/** How often two shapes are tried before they count as no pair, and the variants of one name. */
+const attemptsMax = 3;
+/** The earlier writes that one request is raced against. */
+const partnersMax = 4;
+/** The wait for statements that follow an answer, and its limit. */
+const quietMillis = 15;
+const lateMillisMax = 2000;
+
+export const outOfTime = 'the time was used up';
+export const interrupted = 'the command was interrupted';
+
+export interface RacerOptions {
+  readonly seconds: number;
+  /** The names of the pairs to race. If empty, all. */
+  readonly only: readonly string[];
+  readonly accept: readonly string[];
+  onRace(race: Race): void;
+  onProgress(name: string): void;
+  /** Called before the suite goes on. */
+  onResume(): void;
+}
+
+type Members = readonly [Member, Member];
+
+const messageOf = (error: unknown): string => (error as Error).message;
+
+export class Racer implements CommandMethods {
+  readonly coverage: Coverage;
+  readonly traffic: Traffic;
+  /** Set if the rows could not be put back. Nothing is raced after that. */
+  damage: string | undefined;
+  isOutOfTime = false;
+  readonly #adapter: Adapter;
+  readonly #proxy: DatabaseProxy;
+  readonly #agents: Agents;
+  readonly #options: RacerOptions;
+  /** The latest write of each shape. */
+  readonly #writes = new Map<string, Write>();
+  readonly #attempts = new Map<string, number>();
+  #millisLeft: number;
+  #isInterrupted = false;
+
+  constructor(adapter: Adapter, proxy: DatabaseProxy, agents: Agents, options: RacerOptions) {
+    this.coverage = new Coverage(options.accept);
+    this.traffic = new Traffic(adapter, proxy);
+    this.#adapter = adapter;
+    this.#proxy = proxy;
+    this.#agents = agents;
+    this.#options = options;
+    this.#millisLeft = 1000 * options.seconds;
+  }
+
+  begin(id: string): void {
+    this.coverage.requestCount++;
+    this.traffic.observed(id);
+  }
+
+  abandon(id: string): void {
+    this.traffic.close(id);
+    this.#forget(id);
+  }
+
+  async answered(id: string, answer: Answer): Promise<void> {
+    const { route } = answer;
+    const request = this.traffic.observed(id);
+    request.isAnswered = true;
+    this.#proxy.notify();
+    if (!/^(GET|HEAD|OPTIONS) /.test(route)) this.coverage.unsafe.add(route);
+    let write: Write | undefined;
+    try {
+      write = await this.#writeOf(request, answer, await this.#awaitEnd(request));
+      if (write !== undefined) await this.#consider(write);
+    } catch (error) {
+      if (this.#isWanted(route)) this.coverage.note(route, 'skipped', messageOf(error));
+    } finally {
+      this.traffic.close(id);
+      if (write === undefined) this.#forget(id);
+      else this.#remember(write);
+    }
+  }
+
+  /** Ends the current race, and resolves when the rows are back. */
+  stop(): Promise<void> {
+    this.#isInterrupted = true;
+    this.traffic.savesRows = false;
+    this.#proxy.notify();
+    return this.traffic.withDatabase(async () => {});
+  }
+
+  /** A request may go on after its answer. */
+  async #awaitEnd(request: Observed): Promise<Effects> {
+    const { id, statements } = request;
+    const deadline = performance.now() + lateMillisMax;
+    const isIdle = (): boolean =>
+      statements.every(({ isReleased, link }) => isReleased && !link.wire.isBusy);
+    for (;;) {
+      const known = statements.length;
+      await this.#proxy.until(isIdle, deadline - performance.now());
+      if (request.before !== undefined) await this.#proxy.until(() => false, quietMillis);
+      const effects = await this.#agents.of(id)('settle', id);
+      await turn();
+      if (statements.length === known) return effects;
+      if (performance.now() > deadline) throw new Refusal('it goes on long after its answer');
+    }
+  }
+
+  /** Undefined if it has changed no rows. Throws a Refusal if it cannot be repeated. */
+  async #writeOf(request: Observed, answer: Answer, effects: Effects): Promise<Write | undefined> {
+    const { id, statements, isLoose, isLate } = request;
+    if (request.obstacle !== undefined) throw new Refusal(request.obstacle);
+    const before = await request.before;
+    if (before === undefined) return undefined;
+    const after = await this.traffic.withDatabase(() => this.#adapter.save());
+    const changes = changesBetween(before.tables, after.tables);
+    const writes = statements.filter(({ statement }) => statement.mayWrite);
+    const isUncommitted = writes.some(({ link }) => link.wire.isInTransaction);
+    if (changes.size === 0 && !isUncommitted) return undefined;
+    this.coverage.writing.add(answer.route);
+    if (changes.size === 0) throw new Refusal('the test keeps its writes in a transaction');
+    if (answer.obstacle !== undefined) throw new Refusal(answer.obstacle);
+    if (effects.outside.length > 0) throw new Refusal(`it calls ${effects.outside.join(', ')}`);
+    const texts = [...new Set(statements.map(({ statement }) => statement.text!))];
+    const kinds = new Set(writes.map(({ statement }) => statement.text!.replace(/\s*\(.*/s, '')));
+    const shape = JSON.stringify([answer.route, answer.status, ...[...kinds].sort()]);
+    const { recorded } = effects;
+    return { ...answer, id, before, changes, texts, shape, isLoose, isLate, recorded };
+  }
+
+  async #consider(write: Write): Promise<void> {
+    const self: Member = { write };
+    const isDue = (members: Members): boolean => this.#isDue(members);
+    const others = partnersOf(write, [...this.#writes.values()]).map((one): Members => [one, self]);
+    const twins: Members[] = [[self, self]];
+    const pairs = [...twins.filter(isDue), ...others.filter(isDue).slice(0, partnersMax)];
+    if (pairs.length === 0) return;
+    await this.traffic.awaitOtherRequests();
+    await this.traffic.withDatabase(async () => {
+      const began = performance.now();
+      const stage = this.#stageFor(write, began + this.#millisLeft);
+      const reason = stage.stopReason();
+      if (reason !== undefined) {
+        for (const members of pairs) this.coverage.note(nameOf(members), 'skipped', reason);
+        return;
+      }
+      await this.#paused(async () => {
+        for (const members of pairs) if (isDue(members)) await this.#race(stage, members);
+      });
+      this.#millisLeft -= performance.now() - began;
+    });
+  }
+
+  #stageFor({ id }: Write, deadline: number): Stage {
+    return {
+      adapter: this.#adapter,
+      proxy: this.#proxy,
+      traffic: this.traffic,
+      ask: this.#agents.of(id),
+      beside: id,
+      stopReason: () => {
+        this.isOutOfTime ||= performance.now() >= deadline;
+        if (this.damage !== undefined) return 'the rows could not be put back earlier';
+        return this.#isInterrupted ? interrupted : this.isOutOfTime ? outOfTime : undefined;
+      },
+    };
+  }
+
+  /** Runs the action while nothing else uses the database, and then puts the rows back. */
+  async #paused(action: () => Promise<void>): Promise<void> {
+    const adapter = this.#adapter;
+    let found: Saved | undefined;
+    this.#agents.pause(true);
+    try {
+      if (!(await this.traffic.excludeOthers()))
+        throw new Refusal('another transaction of the suite stays open');
+      this.traffic.claim = () => false;
+      await requireNoBypass(adapter, this.#proxy);
+      const state = await adapter.save();
+      await adapter.rehearse(state);
+      found = state;
+      await action();
+    } finally {
+      if (found !== undefined) await this.#putBack(found);
+      this.traffic.claim = undefined;
+      this.traffic.admitOthers();
+      this.#options.onResume();
+      this.#agents.pause(false);
+    }
+  }
+
+  /** The second attempt has a new connection. */
+  async #putBack(state: Saved): Promise<void> {
+    const adapter = this.#adapter;
+    await adapter
+      .restore(state)
+      .catch(() => adapter.release().then(() => adapter.restore(state)))
+      .catch((error) => {
+        this.damage = messageOf(error);
+      });
+  }
+
+  async #race(stage: Stage, members: Members): Promise<void> {
+    const name = nameOf(members);
+    const began = performance.now();
+    let pair: Pair | undefined;
+    this.#count(this.#keyOf(members), 1);
+    this.#options.onProgress(name);
+    try {
+      pair = await this.#pairOf(stage, members);
+      if (pair === undefined) return;
+      this.#count(this.#keyOf(members), attemptsMax);
+      this.#count(name, 1);
+      const { failure, doubt, oddStatuses } = await pair.race(() => this.#options.onProgress(name));
+      for (const statuses of oddStatuses)
+        this.coverage.remark(name, `the rows are right, but no serial order answers ${statuses}`);
+      if (failure === undefined) return this.coverage.note(name, doubt ? 'unknown' : 'ok', doubt);
+      const race = describeRace(members, failure);
+      if (this.coverage.addRace(race)) this.#options.onRace(race);
+    } catch (error) {
+      this.coverage.note(name, 'skipped', stage.stopReason() ?? messageOf(error));
+    } finally {
+      const account = this.coverage.pairs.get(name);
+      if (account) account.runs += pair?.runs ?? 0;
+      if (account) account.seconds += (performance.now() - began) / 1000;
+    }
+  }
+
+  /** The pair starts from the rows that one of its requests found. Both must write there. */
+  async #pairOf(stage: Stage, members: Members): Promise<Pair | undefined> {
+    const [earlier, later] = members;
+    for (const start of new Set([later.write.before, earlier.write.before])) {
+      const pair = new Pair(stage, members, start);
+      const objection = await pair.objection();
+      if (objection === undefined) return pair;
+      if (earlier === later) throw new Refusal(objection);
+    }
+    return undefined;
+  }
+
+  #isDue(members: Members): boolean {
+    const name = nameOf(members);
+    const isSpent = (key: string): boolean => (this.#attempts.get(key) ?? 0) >= attemptsMax;
+    if (!this.#isWanted(name) || this.coverage.hasRace(name)) return false;
+    return !isSpent(name) && !isSpent(this.#keyOf(members));
+  }
+
+  #isWanted(name: string): boolean {
+    const { only } = this.#options;
+    return only.length === 0 || only.includes(name);
+  }
+
+  #keyOf(members: Members): string {
+    return String([...new Set(members)].map(({ write }) => write.shape).sort());
+  }
+
+  #count(key: string, more: number): void {
+    this.#attempts.set(key, (this.#attempts.get(key) ?? 0) + more);
+  }
+
+  #remember(write: Write): void {
+    const earlier = this.#writes.get(write.shape);
+    // A race that is waiting for its turn may still need the earlier one.
+    if (earlier) void this.traffic.withDatabase(async () => this.#forget(earlier.id));
+    this.#writes.delete(write.shape);
+    this.#writes.set(write.shape, write);
+  }
+
+  #forget(id: string): void {
+    this.#agents
+      .of(id)('forget', id)
+      .catch(() => {});
+  }
+}

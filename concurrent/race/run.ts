@@ -1,0 +1,297 @@
+/**
+ * One run of repeated requests. All their statements are held at the proxy, and released one at a
+ * time. After each, the run waits until every request has its next statement ready, waits for a
+ * lock, or has ended.
+ */
+import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
+import { Refusal } from '../services/databases/server.ts';
+import type { Adapter, Statement } from './databases/adapter.ts';
+import { type AgentMethods, agentOf, isRepetition, type Place, type Remote } from './protocol.ts';
+import type { DatabaseProxy, Held, Link } from './proxy.ts';
+import type { Schedule, Side } from './schedules.ts';
+import type { Traffic } from './traffic.ts';
+import type { Member } from './write.ts';
+
+/** A run ends if nothing happens for this long. */
+const silenceMillis = 10_000;
+/** After this time without an answer, the server is asked whether the statement waits for a lock. */
+const lockMillis = 4;
+/** The wait for more statements of a request that is known to go on after its answer. */
+const lateMillis = 40;
+const statementsMax = 2000;
+
+export interface Stage {
+  readonly adapter: Adapter;
+  readonly proxy: DatabaseProxy;
+  readonly traffic: Traffic;
+  readonly ask: Remote<AgentMethods>;
+  /** The request whose answer is held back. */
+  readonly beside: string;
+  /** Why the race must end now, if it must. */
+  stopReason(): string | undefined;
+}
+
+export interface Plan {
+  readonly members: readonly Member[];
+  /** Without one, the requests run one after the other. */
+  readonly schedule?: Schedule;
+  /** Whether the other request may go next after this statement. */
+  readonly endsStep?: (statement: Statement) => boolean;
+  /** A request that is silent for this long waits for the other, as for a mutex or a pool. */
+  readonly stallMillis?: number;
+  readonly isTraced?: boolean;
+}
+
+export interface Sent {
+  readonly side: Side;
+  readonly held: Held;
+  readonly places: readonly Place[];
+  hasWaited: boolean;
+}
+
+export interface Played {
+  readonly statuses: readonly number[];
+  readonly sent: readonly Sent[];
+  /** The longest time that the application took between two statements. */
+  readonly pauseMillis: number;
+}
+
+interface Request {
+  readonly id: string;
+  readonly side: Side;
+  readonly member: Member;
+  readonly held: Held[];
+  isStarted: boolean;
+  isStalled: boolean;
+  /** Its process had nothing more to do for it after its last statement. */
+  isSettled: boolean;
+  status?: number;
+}
+
+let count = 0;
+
+export class Run {
+  readonly #stage: Stage;
+  readonly #plan: Plan;
+  readonly #requests: readonly Request[];
+  readonly #sent: Sent[] = [];
+  #running: Request;
+  #failure: string | undefined;
+  #isDraining = false;
+  #isProcessGone = false;
+  #pauseMillis = 0;
+
+  constructor(stage: Stage, plan: Plan) {
+    const flags = { isStarted: false, isStalled: false, isSettled: false };
+    this.#stage = stage;
+    this.#plan = plan;
+    this.#requests = plan.members.map((member, side) => {
+      const id = `${agentOf(stage.beside)}.r${++count}`;
+      return { id, side: side as Side, member, held: [], ...flags };
+    });
+    this.#running = this.#requests[0]!;
+  }
+
+  /** Throws a Refusal if the run cannot be completed. Either way, its requests write no more. */
+  async play(): Promise<Played> {
+    const { traffic, ask } = this.#stage;
+    traffic.claim = (held) => this.#claim(held);
+    try {
+      for (let step = 0; !this.#requests.every((one) => this.#hasEnded(one)); ) {
+        const next = this.#choose(step);
+        if (next === undefined) await this.#awaitProgress();
+        else await this.#step(next).then(() => step++);
+      }
+      if (this.#links().some(({ wire }) => wire.isInTransaction))
+        throw new Refusal('a repetition leaves a transaction open');
+      const statuses = this.#requests.map(({ status }) => status!);
+      return { statuses, sent: this.#sent, pauseMillis: this.#pauseMillis };
+    } catch (error) {
+      await this.#drain();
+      throw error;
+    } finally {
+      // Nothing of the others may pass between two runs.
+      traffic.claim = () => false;
+      for (const { id } of this.#requests) ask('forget', id).catch(() => {});
+    }
+  }
+
+  #choose(step: number): Request | undefined {
+    const { schedule } = this.#plan;
+    const open = this.#requests.filter((one) => !this.#hasEnded(one));
+    const able = (schedule ? open : open.slice(0, 1)).filter((one) => this.#canStep(one));
+    const wanted = schedule?.[step] ?? schedule?.at(-1);
+    return able.find(({ side }) => side === wanted) ?? able[0];
+  }
+
+  async #step(request: Request): Promise<void> {
+    const { ask } = this.#stage;
+    const { isTraced = false, endsStep } = this.#plan;
+    this.#running = request;
+    if (!request.isStarted) await this.#start(request);
+    for (let held = this.#nextOf(request); held !== undefined; held = this.#nextOf(request)) {
+      const places = isTraced ? await ask('where', request.id) : [];
+      if (this.#sent.push({ side: request.side, held, places, hasWaited: false }) > statementsMax)
+        throw new Refusal(`it makes more than ${statementsMax} statements`);
+      request.held.splice(request.held.indexOf(held), 1);
+      request.isSettled = false;
+      held.link.release(held);
+      await this.#settle();
+      if (endsStep?.(held.statement)) return;
+    }
+  }
+
+  #start(request: Request): Promise<void> {
+    const { ask, beside, proxy } = this.#stage;
+    const { id, member } = request;
+    const isTraced = this.#plan.isTraced ?? false;
+    request.isStarted = true;
+    ask('repeat', { id, of: member.write.id, beside, path: member.path, isTraced })
+      .then(
+        (status) => Object.assign(request, { status, isStalled: false }),
+        (error) => {
+          this.#isProcessGone = true;
+          this.#failure = error.message;
+        },
+      )
+      .finally(() => proxy.notify());
+    return this.#settle();
+  }
+
+  async #settle(): Promise<void> {
+    const { proxy } = this.#stage;
+    const { schedule, stallMillis = 0 } = this.#plan;
+    for (;;) {
+      this.#throwIfStopped();
+      await this.#awaitServer();
+      const busy = this.#requests.filter((one) => this.#isComputing(one));
+      const answered = busy.find(({ status }) => status !== undefined);
+      if (busy.length === 0) return;
+      const began = performance.now();
+      if (answered !== undefined) await this.#awaitRest(answered);
+      else if (!schedule || !this.#requests.some((one) => this.#canStep(one))) await this.#change();
+      else if (!(await proxy.change(stallMillis))) for (const one of busy) one.isStalled = true;
+      this.#pauseMillis = Math.max(this.#pauseMillis, performance.now() - began);
+    }
+  }
+
+  /** Waits until each statement that was sent has been answered, or waits for a lock. */
+  async #awaitServer(): Promise<void> {
+    const { adapter, proxy } = this.#stage;
+    const deadline = performance.now() + silenceMillis;
+    for (let busy = this.#busyLinks(); busy.length > 0; busy = this.#busyLinks()) {
+      this.#throwIfStopped();
+      if (performance.now() > deadline) throw new Refusal('a statement takes more than 10 s');
+      if (await proxy.change(lockMillis)) continue;
+      const ids = busy.map(({ wire }) => wire.id);
+      if (ids.includes(0) || !(await adapter.areWaiting(ids))) continue;
+      if (String(this.#busyLinks().map(({ wire }) => wire.id)) !== String(ids)) continue;
+      for (const one of this.#sent) one.hasWaited ||= busy.some(({ last }) => last === one.held);
+      return;
+    }
+  }
+
+  /** A request may go on after its answer. */
+  async #awaitRest(request: Request): Promise<void> {
+    if (request.member.write.isLate) await sleep(lateMillis);
+    const { outside } = await this.#stage.ask('settle', request.id);
+    await turn();
+    if (outside.length > 0) throw new Refusal(`a repetition would call ${outside.join(', ')}`);
+    request.isSettled = request.held.length === 0 && this.#busyLinks(request).length === 0;
+  }
+
+  /** No request can take a step. The server ends a deadlock by itself. */
+  async #awaitProgress(): Promise<void> {
+    const isWaiting = (one: Request): boolean => !this.#isComputing(one);
+    if (this.#requests.every(isWaiting)) await this.#change();
+    await this.#settle();
+  }
+
+  async #change(): Promise<void> {
+    if (!(await this.#stage.proxy.change(silenceMillis)))
+      throw new Refusal('a repetition gets no answer within 10 s');
+  }
+
+  /** Lets the requests run to their end, so that none writes after the rows have been put back. */
+  async #drain(): Promise<void> {
+    const { proxy, traffic } = this.#stage;
+    const isOver = ({ isStarted, status }: Request): boolean => !isStarted || status !== undefined;
+    const isQuiet = (): boolean =>
+      this.#busyLinks().length === 0 && (this.#isProcessGone || this.#requests.every(isOver));
+    this.#isDraining = true;
+    for (const held of this.#requests.flatMap((one) => one.held.splice(0))) held.link.release(held);
+    if (!(await proxy.until(isQuiet, silenceMillis / 2))) {
+      // They may wait for a statement that has lost its label.
+      for (const held of traffic.deferred!.filter((one) => this.#mayAdopt(one))) this.#take(held);
+      await proxy.until(isQuiet, silenceMillis / 2);
+    }
+    while (await proxy.change(lateMillis)) if (!isQuiet()) break;
+    await proxy.until(isQuiet, silenceMillis / 2);
+    for (const link of this.#links())
+      if (link.wire.isBusy || link.wire.isInTransaction) link.destroy();
+  }
+
+  #claim(held: Held): boolean {
+    const owner = this.#requests.find(({ id }) => id === held.owner);
+    const isLoose = this.#requests.some(({ member }) => member.write.isLoose);
+    if (owner === undefined && !(isLoose && this.#mayAdopt(held))) {
+      if (!isRepetition(held.owner)) return false;
+      this.#failure = 'it goes on long after its answer';
+    }
+    this.#take(held, owner);
+    return true;
+  }
+
+  #mayAdopt({ owner, isReleased }: Held): boolean {
+    const { beside, traffic } = this.#stage;
+    const isOfProcess = owner === '' || agentOf(owner) === agentOf(beside);
+    return isOfProcess && !isReleased && (owner === beside || !traffic.isOpen(owner));
+  }
+
+  #take(held: Held, known?: Request): void {
+    const { link, statement } = held;
+    const inTransaction = this.#requests.find(
+      ({ id }) => link.wire.isInTransaction && id === link.last?.owner,
+    );
+    const request = known ?? inTransaction ?? this.#running;
+    held.owner = request.id;
+    request.isStalled = false;
+    if (statement.mayWrite && this.#stage.traffic.isElsewhere(held)) {
+      this.#failure = `a repetition would write to the database ${statement.database}`;
+      link.destroy();
+    } else if (this.#isDraining) link.release(held);
+    else request.held.push(held);
+  }
+
+  #throwIfStopped(): void {
+    const reason = this.#stage.stopReason() ?? this.#failure;
+    if (reason !== undefined) throw new Refusal(reason);
+  }
+
+  #nextOf({ held }: Request): Held | undefined {
+    return held.find((one) => one.link.queue[0] === one);
+  }
+
+  #canStep(request: Request): boolean {
+    return !request.isStarted || this.#nextOf(request) !== undefined;
+  }
+
+  #hasEnded(request: Request): boolean {
+    return request.isSettled && request.held.length === 0;
+  }
+
+  #isComputing(request: Request): boolean {
+    const { isStarted, isStalled, isSettled, held } = request;
+    const isWaiting = isStalled || held.length > 0 || this.#busyLinks(request).length > 0;
+    return isStarted && !isSettled && !isWaiting;
+  }
+
+  #links(request?: Request): readonly Link[] {
+    const ids = (request ? [request] : this.#requests).map(({ id }) => id);
+    return [...this.#stage.proxy.links].filter(({ last }) => last && ids.includes(last.owner));
+  }
+
+  #busyLinks(request?: Request): readonly Link[] {
+    return this.#links(request).filter(({ wire }) => wire.isBusy);
+  }
+}

@@ -1,0 +1,95 @@
+/** A request of the suite that has changed rows, and which other such requests it may race with. */
+import type { Tables } from '../oracles/generated.ts';
+import { isValue } from './agent/describe-request.ts';
+import type { Saved } from './databases/adapter.ts';
+import { type Answer, agentOf } from './protocol.ts';
+
+/** The rows that were added or removed, by table. A changed row is both. */
+export type Changes = ReadonlyMap<string, readonly unknown[]>;
+
+export interface Write extends Answer {
+  readonly id: string;
+  readonly before: Saved;
+  readonly changes: Changes;
+  /** Its statements. */
+  readonly texts: readonly string[];
+  /** Equal for requests that took the same way through the application. */
+  readonly shape: string;
+  /** See `Observed`. */
+  readonly isLoose: boolean;
+  readonly isLate: boolean;
+  /** The hosts whose answers its repetitions get from the first call. */
+  readonly recorded: readonly string[];
+}
+
+/** One of the two requests of a race. */
+export interface Member {
+  readonly write: Write;
+  /** See `Repetition`. */
+  readonly path?: string | undefined;
+}
+
+export function changesBetween(before: Tables, after: Tables): Changes {
+  const changes = new Map<string, readonly unknown[]>();
+  for (const table of new Set([...Object.keys(before), ...Object.keys(after)])) {
+    if (before[table] === after[table]) continue;
+    const counts = new Map<string, number>();
+    const count = (rows: readonly unknown[] = [], sign: number): void => {
+      for (const text of rows.map((row) => JSON.stringify(row)))
+        counts.set(text, (counts.get(text) ?? 0) + sign);
+    };
+    count(before[table], -1);
+    count(after[table], 1);
+    const rows = [...counts].flatMap(([text, surplus]) =>
+      surplus === 0 ? [] : [JSON.parse(text)],
+    );
+    if (rows.length > 0) changes.set(table, rows);
+  }
+  return changes;
+}
+
+export function mentions(text: string, table: string): boolean {
+  const name = table.replace(/^.*\.|["`]/g, '').replace(/[^\w]/g, '\\$&');
+  return new RegExp(`(?<!\\w)${name}(?!\\w)`, 'i').test(text);
+}
+
+/** The ids in the changed rows: their own, and those of the rows to which they refer. */
+function idsOf({ changes }: Write): ReadonlySet<string> {
+  const fields = [...changes.values()].flat().flatMap((row) => Object.entries(row as object));
+  const ids = fields.filter(
+    ([name, value], at) => value !== null && (at === 0 || /id$/i.test(name)),
+  );
+  return new Set(ids.map(([, value]) => String(value)));
+}
+
+const uses = (one: Write, other: Write): boolean =>
+  [...other.changes.keys()].some((table) => one.texts.some((text) => mentions(text, table)));
+
+/**
+ * Tests seldom accept and decline the same invitation. If both paths name the same kind of thing,
+ * this is the earlier path with the later one's ids.
+ */
+function retargeted(earlier: Write, later: Write): string | undefined {
+  const [own, other] = [earlier, later].map(({ path }) => path.replace(/\?.*/s, '').split('/'));
+  const [names, otherNames] = [earlier, later].map(({ route }) => route.split('/').slice(1));
+  const differs = names!.findIndex((name, at) => name !== otherNames![at]);
+  const shared = names!.slice(0, differs < 0 ? undefined : differs);
+  const end = shared.findLastIndex((name) => name.startsWith(':') || isValue(name)) + 2;
+  if (end < 2 || earlier.route === later.route) return undefined;
+  const path = [...other!.slice(0, end), ...own!.slice(end)].join('/');
+  return path === own!.join('/') ? undefined : path + (/\?.*/s.exec(earlier.path)?.[0] ?? '');
+}
+
+/** The earlier writes that may concern the same rows, the latest first. */
+export function partnersOf(write: Write, earlier: readonly Write[]): readonly Member[] {
+  const ids = idsOf(write);
+  return earlier
+    .filter((other) => agentOf(other.id) === agentOf(write.id))
+    .filter((other) => uses(other, write) && uses(write, other))
+    .flatMap((other): Member[] => {
+      const path = retargeted(other, write);
+      const sharesIds = [...idsOf(other)].some((id) => ids.has(id));
+      return path !== undefined || sharesIds ? [{ write: other, path }] : [];
+    })
+    .reverse();
+}

@@ -1,0 +1,58 @@
+/** What every command line of Lockstep shares: how it is set up, and how it reports an error. */
+import { Command, CommanderError } from 'commander';
+import { version } from '../repository.ts';
+import { commandErrorOf } from './command-error.ts';
+import { type ExitCode, exitCodes } from './exit-codes.ts';
+import { plain, printJson } from './output.ts';
+
+export function newProgram(description: string, json: boolean): Command {
+  return new Command('lockstep')
+    .description(description)
+    .version(version(), '--version', 'print the version')
+    .exitOverride()
+    .showHelpAfterError(
+      '(lockstep --help lists the commands; lockstep <command> --help lists the options)',
+    )
+    .configureOutput({
+      writeErr: (text) => {
+        if (!json) process.stderr.write(plain(text));
+      },
+    });
+}
+
+/** Parses a command line with `parse`, and turns its error into a message and an exit code. */
+export async function runProgram(
+  argv: readonly string[],
+  parse: (json: boolean) => Promise<unknown>,
+): Promise<void> {
+  const json = argv
+    .slice(0, argv.includes('--') ? argv.indexOf('--') : undefined)
+    .includes('--json');
+  try {
+    await parse(json);
+  } catch (error) {
+    process.exitCode = report(error, json);
+  }
+}
+
+function report(error: unknown, json: boolean): ExitCode {
+  if (error instanceof CommanderError) {
+    if (error.exitCode === 0) return exitCodes.ok;
+    const message = error.message.replace(/^error: /, '');
+    if (json) printJson({ verdict: 'unknown', exitCode: exitCodes.usage, error: message });
+    return exitCodes.usage;
+  }
+  const known = commandErrorOf(error);
+  const exitCode = known?.exitCode ?? exitCodes.internal;
+  const message = error instanceof Error ? error.message : String(error);
+  const hint = known?.hint;
+  if (json) {
+    printJson({ verdict: 'unknown', exitCode, error: message, ...(hint ? { hint } : {}) });
+    return exitCode;
+  }
+  const stack = error instanceof Error ? error.stack : undefined;
+  const text =
+    known !== undefined ? `lockstep: ${message}` : `lockstep: internal error\n${stack ?? message}`;
+  process.stderr.write(`${plain(text)}\n${hint === undefined ? '' : `${plain(hint)}\n`}`);
+  return exitCode;
+}

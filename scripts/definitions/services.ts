@@ -1,0 +1,27 @@
+/** The command that races a service's requests, with its options. */
+import type { Command } from 'commander';
+import { positive } from '../command/option-values.ts';
+import { jsonCommand, repeated } from './define.ts';
+
+export function addRace(program: Command): void {
+  jsonCommand(program, 'race <command...>', "find a service's races with the tests that it has")
+    .usage('[options] -- <command...>')
+    .option('--database <url>', 'the database that the command uses (default: DATABASE_URL)')
+    .option('--disposable', 'use the database even if it does not look like one for tests')
+    .option(
+      '--seconds <n>',
+      'time limit for racing; after it the verdict is unknown',
+      positive,
+      300,
+    )
+    .option('--only <name>', 'race only this pair; may be repeated', repeated)
+    .option(
+      '--accept <name>',
+      'accept the race of this pair as harmless; may be repeated',
+      repeated,
+    )
+    .action(async (words, options) => {
+      const { race } = await import('../race.ts');
+      process.exitCode = await race(words, options);
+    });
+}

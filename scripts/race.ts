@@ -1,0 +1,77 @@
+/** `lockstep race`: runs a service's tests, and races the requests that they send. */
+import { join } from 'node:path';
+import { Agents } from '../concurrent/race/agents.ts';
+import type { Adapter } from '../concurrent/race/databases/adapter.ts';
+import { DatabaseProxy } from '../concurrent/race/proxy.ts';
+import { Racer } from '../concurrent/race/racer.ts';
+import { temporary, temporaryFolder } from './command/evidence.ts';
+import { print, printJson } from './command/output.ts';
+import { removeOwned } from './command/owned-path.ts';
+import { progressUnless } from './command/progress.ts';
+import { agentFile } from './race/agent-file.ts';
+import { openDatabase } from './race/open-database.ts';
+import { commandWith, type RaceOptions } from './race/race-options.ts';
+import { raceLines, summaryLines } from './race/race-report.ts';
+import { type RaceResult, resultOf } from './race/race-result.ts';
+import { writeReports } from './race/report-files.ts';
+import { runSuite } from './race/suite.ts';
+
+/** Returns the exit code. */
+export async function race(words: readonly string[], options: RaceOptions): Promise<number> {
+  const adapter = await openDatabase(options);
+  const folder = temporaryFolder('race');
+  try {
+    const result = await raceSuite(words, options, adapter, folder);
+    writeReports(result);
+    if (options.json === true) printJson(result);
+    else for (const line of summaryLines(result)) print(line);
+    return result.exitCode;
+  } finally {
+    removeOwned(folder, temporary);
+  }
+}
+
+async function raceSuite(
+  words: readonly string[],
+  options: RaceOptions,
+  adapter: Adapter,
+  folder: string,
+): Promise<RaceResult> {
+  const { seconds, only = [], accept = [], json } = options;
+  const commands = (name: string) => ({
+    repeat: commandWith(words, options, ['--only', name]),
+    accept: commandWith(
+      words,
+      options,
+      [...accept, name].flatMap((one) => ['--accept', one]),
+    ),
+  });
+  const progress = progressUnless(json, 'race');
+  const proxy = new DatabaseProxy(adapter);
+  const agents = new Agents();
+  let runs = 0;
+  const racer: Racer = new Racer(adapter, proxy, agents, {
+    seconds,
+    only,
+    accept,
+    onProgress: (name) => progress.update({ done: runs++, unit: 'runs', detail: name }),
+    onResume: progress.clear,
+    onRace(found) {
+      progress.clear();
+      if (json !== true)
+        print(`\n${raceLines({ ...found, ...commands(found.name) }).join('\n')}\n`);
+    },
+  });
+  try {
+    const control = join(process.platform === 'win32' ? '\\\\.\\pipe' : '', folder, 'control');
+    await agents.listen(control, racer);
+    const address = await proxy.listen(join(folder, 'database'));
+    const settings = { control, database: adapter.address, proxy: address };
+    const agent = agentFile(folder);
+    const ending = await runSuite(words, { agent, settings, json, stop: () => racer.stop() });
+    return resultOf(racer, { ending, adapter, options, commands });
+  } finally {
+    agents.close();
+    proxy.close();
+  }
+}

@@ -1,0 +1,22 @@
+/** The agent as one CommonJS file, which `--require` can load on every version of Node. */
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** A package has it beside its command line. A checkout builds it into the folder. */
+export function agentFile(folder: string): string {
+  const packaged = fileURLToPath(new URL('race-agent.cjs', import.meta.url));
+  if (existsSync(packaged)) return packaged;
+  const outfile = join(folder, 'race-agent.cjs');
+  const entry = new URL('../../concurrent/race/agent/agent.ts', import.meta.url);
+  const esbuild: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
+  esbuild.buildSync({
+    entryPoints: [fileURLToPath(entry)],
+    outfile,
+    bundle: true,
+    platform: 'node',
+    target: 'node20',
+  });
+  return outfile;
+}

@@ -1,0 +1,101 @@
+/** The text of a race, and the summary of what was covered. */
+import type { PairAccount } from '../../concurrent/race/coverage.ts';
+import type { Race, RaceRow, RaceStep } from '../../concurrent/race/describe-race.ts';
+import { excerpt } from '../../concurrent/services/world.ts';
+import { printable } from '../../harness/printable.ts';
+import { bracket, plural } from '../command/output.ts';
+import { shortPath } from '../repository.ts';
+import { isRaced, type RaceResult, type ReportedRace } from './race-result.ts';
+
+/** A longer run shows only its first and last statements. */
+const stepsMax = 60;
+const rowLengthMax = 240;
+const idleRoutesMax = 10;
+
+export const letterOf = (request: number): string => 'AB'[request]!;
+
+export function summaryOf({ name }: Race): string {
+  return `${name}: two requests at once leave rows that no serial order gives`;
+}
+
+function stepLines({ request, statement, result, hasWaited, places }: RaceStep): string[] {
+  const indent = ' '.repeat(2 + 4 * request);
+  const outcome = [hasWaited ? 'waits for a lock' : '', result].filter(Boolean).join(', then ');
+  const lines = places.slice(0, 2).map(({ file, line }) => `${shortPath(file)}:${line}`);
+  return [
+    `${indent}${letterOf(request)}  ${statement}${outcome && `  -> ${outcome}`}`,
+    ...(lines.length > 0 ? [`${indent}     ${lines.join(', from ')}`] : []),
+  ];
+}
+
+/** The columns that tell it from the other rows come first, because a long row is cut. */
+function rowLine({ table, surplus, row }: RaceRow, all: readonly RaceRow[]): string {
+  const others = all.filter((other) => other.table === table).map((other) => other.row as object);
+  const rank = ([name, value]: [string, unknown]): number => {
+    const text = JSON.stringify(value);
+    if (others.some((other) => JSON.stringify(Reflect.get(other, name)) !== text)) return 0;
+    return value === null || /^\*+$/.test(String(value)) ? 2 : 1;
+  };
+  const columns = Object.entries(row as object)
+    .sort((one, other) => rank(one) - rank(other))
+    .map(([name, value]) => `${name}: ${excerpt(JSON.stringify(value), 60)}`);
+  const amount = `${surplus > 0 ? '+' : ''}${surplus}`;
+  return `  ${amount} ${table} {${excerpt(columns.join(', '), rowLengthMax)}}`;
+}
+
+/** Without the first line, which has the verdict. */
+export function detailLines(race: ReportedRace): readonly string[] {
+  const { requests, steps, rows, recorded } = race;
+  const lines = steps.map(stepLines);
+  const omitted = lines.length - stepsMax;
+  if (omitted > 1) lines.splice(stepsMax / 2, omitted, [`  ... ${omitted} more statements ...`]);
+  return [
+    '',
+    ...requests.map(({ route, status }, at) => `  ${letterOf(at)}: ${route} answers ${status}`),
+    '',
+    ...lines.flat(),
+    '',
+    rows.length > 0
+      ? 'Compared with the closest serial order, this run leaves:'
+      : 'The rows differ from those of every serial order in their times.',
+    ...rows.map((row) => rowLine(row, rows)),
+    '',
+    race.advice,
+    ...(recorded.length > 0
+      ? [`Both requests got the first answer of ${recorded.join(', ')}.`]
+      : []),
+    `Repeat it:  ${race.repeat}`,
+    `Accept it:  ${race.accept}`,
+  ].map(printable);
+}
+
+export function raceLines(race: ReportedRace): readonly string[] {
+  return [`${bracket('violation')} ${printable(summaryOf(race))}`, ...detailLines(race)];
+}
+
+function pairLines({ name, outcome, reason, runs, remarks }: PairAccount): readonly string[] {
+  const cause = outcome === 'same cause' ? `as ${reason}` : reason;
+  const first = `  ${outcome.padEnd(10)}  ${name}: ${cause ?? plural(runs, 'run')}`;
+  return [first, ...remarks.map((remark) => `${' '.repeat(16)}${remark}`)];
+}
+
+export function summaryLines(result: RaceResult): readonly string[] {
+  const { verdict, requests, routes, pairs, races, problems, remarks } = result;
+  const raced = pairs.filter(isRaced);
+  const skipped = pairs.filter((pair) => !isRaced(pair));
+  const more = routes.idle.length - idleRoutesMax;
+  const idle = [...routes.idle.slice(0, idleRoutesMax), ...(more > 0 ? [`and ${more} more`] : [])];
+  const counts = [
+    plural(races.length, 'race'),
+    `${plural(raced.length, 'pair')} raced, ${skipped.length} skipped`,
+    `${routes.raced.length} of ${plural(routes.writing.length, 'route')} that changed rows`,
+    plural(requests, 'request'),
+  ];
+  const lines = [
+    ...[...raced, ...skipped].flatMap(pairLines),
+    ...(idle.length > 0 ? [`No test changed a row through ${idle.join(', ')}.`] : []),
+    ...remarks,
+    ...problems,
+  ];
+  return ['', ...lines.map(printable), `${bracket(verdict)} ${counts.join('; ')}`];
+}

@@ -1,0 +1,119 @@
+/** The result of `lockstep race`, as `--json` prints it. */
+import type { PairAccount } from '../../concurrent/race/coverage.ts';
+import type { Adapter } from '../../concurrent/race/databases/adapter.ts';
+import type { Race } from '../../concurrent/race/describe-race.ts';
+import type { Racer } from '../../concurrent/race/racer.ts';
+import { showAddress } from '../../concurrent/services/network.ts';
+import type { Verdict } from '../../harness/conformance/api.ts';
+import { exitCodeOf, exitCodes } from '../command/exit-codes.ts';
+import type { RaceOptions } from './race-options.ts';
+import type { Ending } from './suite.ts';
+
+/** The commands that repeat a race, and that accept it. */
+interface Commands {
+  readonly repeat: string;
+  readonly accept: string;
+}
+
+export type ReportedRace = Race & Commands;
+
+export interface RaceResult {
+  readonly verdict: Verdict;
+  readonly exitCode: number;
+  /** How the user's command ended. */
+  readonly command: Ending;
+  readonly requests: number;
+  readonly routes: {
+    /** Those that changed rows, and those of them that were part of a race. */
+    readonly writing: readonly string[];
+    readonly raced: readonly string[];
+    /** Those with a method such as POST that never changed a row. */
+    readonly idle: readonly string[];
+  };
+  readonly pairs: readonly PairAccount[];
+  readonly races: readonly ReportedRace[];
+  /** What keeps the verdict from being `ok`, besides races. */
+  readonly problems: readonly string[];
+  readonly remarks: readonly string[];
+}
+
+interface Circumstances {
+  readonly ending: Ending;
+  readonly adapter: Adapter;
+  readonly options: RaceOptions;
+  commands(name: string): Commands;
+}
+
+export const isRaced = ({ outcome }: PairAccount): boolean => outcome !== 'skipped';
+
+function whyNothingWasRaced({ coverage, traffic }: Racer, { adapter }: Circumstances): string {
+  const database = `${adapter.database} at ${showAddress(adapter.address)}`;
+  const others = [...traffic.otherDatabases].join(', ');
+  if (coverage.requestCount === 0)
+    return 'No Node process of the command received an HTTP request. The command must start the service too.';
+  if (others !== '')
+    return `The requests write to ${others}, and not to ${database}. Name that with --database.`;
+  if (traffic.statementCount === 0)
+    return (
+      `No statement for ${database} was seen. The tests may use another server, a mock, or TLS. ` +
+      'SQLite is not supported: run them on a database server.'
+    );
+  return coverage.writing.size === 0 ? 'No request changed a row.' : 'No pair could be raced.';
+}
+
+function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly string[] {
+  const { pairs } = racer.coverage;
+  const hasFailed = ending.exitCode !== 0 && !ending.isInterrupted;
+  const missed = (options.only ?? []).filter(
+    (name) => !pairs.has(name) || !isRaced(pairs.get(name)!),
+  );
+  return [
+    racer.damage && `The rows could not be put back: ${racer.damage}. Reset the database.`,
+    racer.traffic.hasLateWrites &&
+      'A repeated request wrote long after its answer, and that write was not undone.',
+    ending.isInterrupted && 'The command was interrupted.',
+    hasFailed &&
+      `The command failed with ${ending.signal ?? `exit code ${ending.exitCode}`}.${
+        pairs.size > 0
+          ? ' If it passes alone, its tests depend on state in memory, which is not put back.'
+          : ''
+      }`,
+    racer.isOutOfTime && `The ${options.seconds} s for racing were used up. Raise --seconds.`,
+    ...missed.map((name) => `${name} was not raced.`),
+  ].filter((text) => typeof text === 'string');
+}
+
+export function resultOf(racer: Racer, circumstances: Circumstances): RaceResult {
+  const { ending, options, commands } = circumstances;
+  const { coverage } = racer;
+  const pairs = [...coverage.pairs.values()];
+  const raced = pairs.filter(isRaced);
+  const outcomeOf = (name: string): unknown => coverage.pairs.get(name)?.outcome;
+  const races = coverage.races.filter(({ name }) => outcomeOf(name) === 'violation');
+  const problems = [
+    ...(raced.length === 0 ? [whyNothingWasRaced(racer, circumstances)] : []),
+    ...problemsOf(racer, circumstances),
+  ];
+  const isDoubtful = problems.length > 0 || pairs.some(({ outcome }) => outcome === 'unknown');
+  const passed = raced.length === 0 ? 'vacuous' : isDoubtful ? 'unknown' : 'ok';
+  const verdict = races.length > 0 ? 'violation' : passed;
+  const isCutShort = ending.isInterrupted && verdict !== 'violation';
+  const unused = (options.accept ?? []).filter((name) => outcomeOf(name) !== 'accepted');
+  return {
+    verdict,
+    exitCode: isCutShort ? exitCodes.interrupted : exitCodeOf(verdict),
+    command: ending,
+    requests: coverage.requestCount,
+    routes: {
+      writing: [...coverage.writing],
+      raced: [...new Set(raced.flatMap(({ routes }) => routes))],
+      idle: [...coverage.unsafe].filter(
+        (one) => !coverage.writing.has(one) && !coverage.pairs.has(one),
+      ),
+    },
+    pairs,
+    races: races.map((race) => ({ ...race, ...commands(race.name) })),
+    problems,
+    remarks: unused.map((name) => `${name} is accepted, but no race of that name was found.`),
+  };
+}

@@ -1,0 +1,54 @@
+/** Runs the user's command with the agent in each of its Node processes. */
+import { spawn } from 'node:child_process';
+import { type Settings, settingsVariable } from '../../concurrent/race/protocol.ts';
+import { CommandError } from '../command/command-error.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+export interface Ending {
+  /** Null if a signal ended the command. */
+  readonly exitCode: number | null;
+  readonly signal: string | null;
+  readonly isInterrupted: boolean;
+}
+
+interface SuiteOptions {
+  readonly agent: string;
+  readonly settings: Settings;
+  /** The command's output then goes to standard error. */
+  readonly json: boolean | undefined;
+  /** Puts the rows back. No signal ends this process before it has resolved. */
+  stop(): Promise<void>;
+}
+
+export async function runSuite(words: readonly string[], options: SuiteOptions): Promise<Ending> {
+  const { agent, settings, json, stop } = options;
+  const child = spawn(words[0]!, words.slice(1), {
+    stdio: ['inherit', json ? 2 : 'inherit', 'inherit'],
+    shell: process.platform === 'win32',
+    env: {
+      ...process.env,
+      NODE_OPTIONS: `--require ${JSON.stringify(agent)} ${process.env.NODE_OPTIONS ?? ''}`,
+      [settingsVariable]: JSON.stringify(settings),
+    },
+  });
+  let isInterrupted = false;
+  const interrupt = (signal: NodeJS.Signals): void => {
+    isInterrupted = true;
+    void stop().then(() => child.kill(signal));
+  };
+  for (const signal of signals) process.on(signal, interrupt);
+  try {
+    return await new Promise((resolve, reject) => {
+      child.once('exit', (exitCode, signal) => {
+        void stop().then(() => resolve({ exitCode, signal, isInterrupted }));
+      });
+      child.once('error', ({ code }: NodeJS.ErrnoException) =>
+        reject(new CommandError(exitCodes.noInput, `cannot run ${words[0]}: ${code}`)),
+      );
+    });
+  } finally {
+    for (const signal of signals) process.off(signal, interrupt);
+  }
+}

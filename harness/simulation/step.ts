@@ -174,9 +174,27 @@ export function perform(
   const done = answer === undefined ? { world, lost: [] } : carryOut(world, self, answer, effects);
   if (crashAfter === undefined) return { world: done.world, effects, skipped: [], lost: done.lost };
   // Even if the node's last effect was a halt, the machine still crashes.
-  const crashed = crash(done.world, self, kept);
+  const skipped = all.slice(crashAfter);
+  const crashed = crash(withUnsent(done.world, effects, skipped), self, kept);
   const lost = [...done.lost, ...crashed.lost];
-  return { world: crashed.world, effects, skipped: all.slice(crashAfter), lost };
+  return { world: crashed.world, effects, skipped, lost };
+}
+
+/**
+ * See `WorldOptions.countsUnsent`. Only the messages before the next write count, so the result is
+ * that of a slightly later crash whose messages are lost.
+ */
+function withUnsent(world: World, done: readonly Effect[], skipped: readonly Effect[]): World {
+  if (world.options.countsUnsent !== true) return world;
+  if (!done.some(({ kind }) => kind === 'persist' || kind === 'send')) return world;
+  let { network } = world;
+  for (const effect of skipped) {
+    if (effect.kind === 'send') {
+      const { everSent } = send(world, network, effect.message) ?? network;
+      network = { ...network, everSent };
+    } else if (!['setTimer', 'cancelTimer', 'complete'].includes(effect.kind)) break;
+  }
+  return changed(world, { network });
 }
 
 function uptoHalt(effects: readonly Effect[]): readonly Effect[] {

@@ -5,6 +5,7 @@
 import { basename } from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
 import {
+  hasSpecification,
   InvalidModelError,
   MappingError,
   PatchError,
@@ -69,7 +70,8 @@ export function unreadableSpec({ diagnostics }: DiagnosticError): CommandError {
 
 /** The specification has no value somewhere, most often because the mapping gives it what it cannot deal with. */
 async function withoutValue(error: EvaluationError, model: LocatedModel): Promise<CommandError> {
-  const { project, mapping, refine } = model;
+  const { project, mapping } = model;
+  const refine = hasSpecification(model.refine) ? model.refine : model.replay;
   const spec = await loadFor(project, refine.config);
   const [remark] = remarksOnRecords(spec, mapping, createWorld(refine.protocol, refine.options));
   const message = `${spec.module} cannot be evaluated in a state of the code: ${error.message}`;

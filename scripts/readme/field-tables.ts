@@ -17,6 +17,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     [`${model}/model.ts`]:
       'Model Scope RefineScope RunScope SettingsDefinition FairnessRule MessageChecks ModelFiles',
     'harness/simulation/fault.ts': 'FaultScope',
+    [`${model}/mapping.ts`]: 'ByName',
     [`${model}/setup.ts`]: 'NodeChecks ChecksBySetup',
     [`${model}/condition.ts`]: 'Condition ConditionVerdict',
     [`${model}/compaction.ts`]: 'CompactionRule',

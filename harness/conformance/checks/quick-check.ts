@@ -10,7 +10,7 @@ import type { Model } from '../model/model.ts';
 import { type Accounted, sumAccounts } from '../result/accounts.ts';
 import type { RefineResult, ReplayResult } from '../result/result.ts';
 import { defaultSeed } from '../run/rounds.ts';
-import { refine } from './refine.ts';
+import { canRefine, refine } from './refine.ts';
 import { replay } from './replay.ts';
 
 const histories = 3;
@@ -50,6 +50,8 @@ export function quickCheck(
   const replayed = replay(fixed, specs.replay, { ...options, histories, seed });
   if (hasFailed(replayed))
     return { replayed, failure: { stage: 'histories', report: reportOf(replayed) } };
+  if (!canRefine(model))
+    return { replayed, accounts: sumAccounts(scripted.accounts, replayed.accounts) };
   const refined = refine(model, specs.refine, { ...report, worldsMax, failFast: true });
   if (refined.failure !== undefined)
     return { replayed, refined, failure: { stage: 'refine', report: refined.failure.story } };

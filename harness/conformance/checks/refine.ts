@@ -59,7 +59,9 @@ export function refine(given: Model, spec: Spec, options: RefineOptions = {}): R
   ledger.declare({ replay: model.refine, mapping: session.mapping });
   ledger.add('refine', model.refine.config);
   const count = stepCounter(ledger, session);
-  const { comparesArguments = session.mapping.strict } = model.refine;
+  // Inferred arguments are the specification's own, so comparing them would show nothing.
+  const { strict, byName } = session.mapping;
+  const { comparesArguments = strict && byName === undefined } = model.refine;
   const exact = comparesArguments ? new ArgumentEdges(session, symmetry?.twins) : undefined;
   const forward = walkForward(session, {
     symmetry,

@@ -10,7 +10,7 @@ import type { World } from '../../simulation/world.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { State } from '../../tla/spec.ts';
 import { isInterrupted, MappingError } from '../mapping/dictionary.ts';
-import type { Explained } from '../mapping/explained.ts';
+import { type Explained, namesAt } from '../mapping/explained.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Edge } from '../refine/edges.ts';
 import { eventsIn } from '../refine/worlds.ts';
@@ -72,7 +72,7 @@ function isModelError(error: unknown): boolean {
 /** Whether the first action of the event takes this edge. Further actions may follow it. */
 export function takes({ answer }: Option, edge: Edge): boolean {
   if (answer.kind !== 'actions') return false;
-  return answer.actions[0]?.name === edge.action && answer.path[1] === edge.target;
+  return namesAt(answer, 0).includes(edge.action) && answer.path[1] === edge.target;
 }
 
 export interface StutterWorld extends Options {

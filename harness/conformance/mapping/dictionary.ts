@@ -4,6 +4,7 @@
  */
 import type { Applied } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
+import { ProgramError } from '../../simulation/program-error.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { codeOf, intern } from '../../tla/values/intern.ts';
@@ -45,7 +46,11 @@ export class ModelError extends MappingError {
 
 /** Runs a function of the model, and wraps anything that it throws in a ModelError. */
 export function callModel<T>(what: string, compute: () => T): T {
-  return callMapping(what, compute, ModelError);
+  try {
+    return compute();
+  } catch (error) {
+    throw wrapped(error, what);
+  }
 }
 
 /** `the mapping of Raft (models/raft/mapping.ts:21:24)` */
@@ -55,15 +60,12 @@ export function nameOf({ module, at }: Mapping): string {
 
 /** The abstraction of a world, as plain data. Throws MappingError. */
 export function abstractionOf(mapping: Mapping, world: World): Readonly<Record<string, unknown>> {
-  return callMapping(`the abstraction of ${nameOf(mapping)}`, () => mapping.abstraction(world));
-}
-
-/** Runs a function of the mapping, and wraps anything that it throws in a MappingError. */
-function callMapping<T>(what: string, compute: () => T, Wrapper = MappingError): T {
   try {
-    return compute();
+    return mapping.abstraction(world);
   } catch (error) {
-    throw wrapped(error, what, Wrapper);
+    // A mapping by name starts the program of a node that is down.
+    if (mapping.byName !== undefined && error instanceof ProgramError) throw error;
+    throw wrapped(error, `the abstraction of ${nameOf(mapping)}`, MappingError);
   }
 }
 

@@ -23,6 +23,13 @@ export interface Allowed {
   readonly kind: 'actions';
   readonly actions: readonly NamedAction[];
   readonly path: readonly State[];
+  /** For inferred actions: beside each one, all that make the same change, one of each name. */
+  readonly equivalents?: readonly Reading[];
+}
+
+/** The names of the edges that the action at this index covers. */
+export function namesAt({ actions, equivalents }: Allowed, index: number): readonly string[] {
+  return (equivalents?.[index] ?? actions.slice(index, index + 1)).map(({ name }) => name);
 }
 
 /** The spec does not allow the step under the name that the mapping gives it. */
@@ -39,6 +46,8 @@ export interface Forbidden {
   readonly to?: State;
   /** Set if the actions can be taken, but the step from `from` to `to` violates this PROPERTY of the configuration. */
   readonly broken?: { readonly name: string; readonly to: State };
+  /** No action allows the step. `actions` has those that come closest, if any. */
+  readonly isInferred?: true;
 }
 
 export type Explained = Stutter | Allowed | Forbidden;

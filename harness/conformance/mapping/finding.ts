@@ -106,7 +106,7 @@ export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
     const changed = differingVariables(spec, before, after).join(', ');
     return {
       kind: 'step',
-      name: 'stutter',
+      name: forbidden.isInferred ? 'Next' : 'stutter',
       class: `step|stutter|${changed}`,
       forbidden,
       falsehood: undefined,
@@ -199,6 +199,7 @@ function stepSummary(found: Extract<Finding, { kind: 'step' }>): string {
   const { actions, failing } = forbidden;
   const action = actions[failing];
   if (action === undefined) {
+    if (forbidden.isInferred) return 'no action of the specification makes the change of this step';
     return 'the mapping declares the event a stuttering step, but it changes the abstract state';
   }
   const sequence =
@@ -207,7 +208,8 @@ function stepSummary(found: Extract<Finding, { kind: 'step' }>): string {
       : '';
   const why =
     own === undefined ? falsehood && describeFalsehood(falsehood, action.name) : `${own} is false`;
-  return `the specification does not allow this step as ${inShort(action)}${sequence}${why === undefined ? '' : `: ${why}`}`;
+  const others = forbidden.isInferred ? ' or as any other action' : '';
+  return `the specification does not allow this step as ${inShort(action)}${sequence}${others}${why === undefined ? '' : `: ${why}`}`;
 }
 
 /** Truncates long arguments for the summary. The report shows them in full. */

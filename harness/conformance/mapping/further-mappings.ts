@@ -18,7 +18,7 @@ export function furtherSessions(session: Session, model: Model): readonly Sessio
   if (known !== undefined) return known;
   const sessions = mappings.map(({ mapping, config }) => {
     const spec = otherConfig(session.spec, config);
-    if (!spec.modules.includes(mapping.module))
+    if (mapping.byName === undefined && !spec.modules.includes(mapping.module))
       throw new MappingError(
         `${nameOf(mapping)} does not name a module of ${config}: ${spec.modules.join(', ')}`,
       );

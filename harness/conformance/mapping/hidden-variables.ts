@@ -14,8 +14,8 @@ import { abstractionOf, MappingError, type NamedAction, showAction } from './dic
 import { differences } from './difference.ts';
 import type { Explained, Forbidden, Reading } from './explained.ts';
 import { type Finding, forbiddenStep, violatedInitially, violatedInvariant } from './finding.ts';
-import { stepsOf } from './named-steps.ts';
-import { brokenProperty, type Session } from './session.ts';
+import { brokenProperty, stepsOf } from './named-steps.ts';
+import type { Session } from './session.ts';
 import { isRequired, stutterOf } from './stuttering.ts';
 
 /** The visible value of each variable; undefined for a hidden one. */

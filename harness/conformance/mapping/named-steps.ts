@@ -7,6 +7,7 @@ import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import { allowedSuccessors, isAllowed, whyDisabled, whyNotAllowed } from './allowed-steps.ts';
 import type { NamedAction } from './dictionary.ts';
+import type { Allowed, Forbidden } from './explained.ts';
 
 export interface Step {
   /** The action with all its arguments. */
@@ -77,4 +78,19 @@ export function earlierCause(
     changedBy(failing).includes(i) ? value : path[failing + 1]![i]!,
   );
   return { failing, from: path[failing] as State, to };
+}
+
+/** The first of these steps that violates an action property, `[][A]_v`, of the configuration. */
+export function brokenProperty(
+  spec: Spec,
+  { actions, path }: Pick<Allowed, 'actions' | 'path'>,
+): Forbidden | undefined {
+  for (const failing of actions.keys()) {
+    const [from, to] = [path[failing] as State, path[failing + 1] as State];
+    const name = spec.violatedStep(from, to);
+    if (name === undefined) continue;
+    const [before, after] = [path[0] as State, path.at(-1) as State];
+    return { kind: 'forbidden', actions, failing, from, before, after, broken: { name, to } };
+  }
+  return undefined;
 }

@@ -1,6 +1,8 @@
 /** A model as its author writes it, and the defaults that complete it. */
 
+import { byNameAlone, moduleLabel } from './by-name.ts';
 import type { StatedCondition } from './condition.ts';
+import type { Mapping } from './mapping.ts';
 import type {
   Model,
   ModelConfig,
@@ -19,6 +21,7 @@ import {
 } from './older-names.ts';
 import { settingKey } from './settings.ts';
 import { withChecksOf } from './setup-checks.ts';
+import { InvalidModelError } from './validation/invalid-model.ts';
 import { validateModel } from './validation/validate.ts';
 
 /** A `Scope` as written in a model. */
@@ -61,33 +64,44 @@ type SpecificationFields =
   | 'refine'
   | 'refineAlso';
 
+type DefaultedFields = 'options' | 'crashesMax' | 'histories' | 'eventsMax';
+
 /** The argument of `defineModel` for code without a specification. It needs only a name and a scope for replay. */
 export interface CodeModelDefinition
   extends Optional<Omit<ModelDefinition, SpecificationFields | 'replay'>, 'evidence' | 'mutants'> {
   /** Defaults: an unreliable network, 3 crashes, and 200 histories of up to 100 events. */
-  readonly replay: Optional<
-    Omit<Model['replay'], 'config' | 'constants'>,
-    'options' | 'crashesMax' | 'histories' | 'eventsMax'
-  >;
+  readonly replay: Optional<Omit<Model['replay'], 'config' | 'constants'>, DefaultedFields>;
 }
+
+/** The same for code with a specification. The only further field that it needs is `replay.config`. */
+export interface ShortModelDefinition
+  extends Optional<Omit<ModelDefinition, 'replay'>, 'evidence' | 'mutants' | 'mapping' | 'refine'> {
+  readonly replay: Optional<Model['replay'], DefaultedFields>;
+}
+
+type AnyDefinition = ModelDefinition | CodeModelDefinition | ShortModelDefinition;
 
 /**
  * Defines a model. A model file exports the result as `model`.
  *
- * @param given The scopes and the checks. A model without `configs`, `mapping`, `refine` and `replay.config` has no
- *   specification.
+ * @param given The scopes and the checks. `replay.config` adds a specification, which is mapped by name
+ *   unless the model has a `mapping`.
  * @returns The model, with its defaults.
  * @throws TypeError if a field is missing, misspelt, misplaced or of the wrong type.
  * @example
  * // A variant of a model with another workload.
  * const variant = defineModel({ ...model, replay: { ...model.replay, workload: readsOnly } });
  */
-export function defineModel(given: ModelDefinition | CodeModelDefinition): Model & OlderModel {
-  const definition = isOfCode(given) ? withoutSpecification(given) : given;
+export function defineModel(given: AnyDefinition): Model & OlderModel {
+  const definition = withDefaults(given as ShortModelDefinition);
   const sections = renamedSections
     .filter((section) => definition[section] !== undefined)
     .map((section) => [section, withBothNames(definition[section])]);
-  const named = { configs: [], ...definition, ...Object.fromEntries(sections) };
+  const named = {
+    ...definition,
+    configs: definition.configs ?? [],
+    ...Object.fromEntries(sections),
+  };
   const model = withRecorded(named) as Model & OlderModel;
   validateModel(model);
   return withChecksOf(model, model.replay.protocol);
@@ -110,25 +124,54 @@ function withRecorded(definition: ModelDefinition): Model {
   };
 }
 
-function isOfCode(given: ModelDefinition | CodeModelDefinition): given is CodeModelDefinition {
+function isOfCode(given: ShortModelDefinition): boolean {
   const { configs, mapping, mappings, refine, refineAlso, replay } = Object(given);
   const parts = [configs, mapping, mappings, refine, refineAlso, replay?.config];
   return parts.every((part) => part === undefined);
 }
 
-function withoutSpecification(definition: CodeModelDefinition): ModelDefinition {
+/** The argument has not been validated yet, and a field of the wrong type must reach that check. */
+function withDefaults(given: ShortModelDefinition): ModelDefinition {
   const defaults = { options: {}, crashesMax: 3, histories: 200, eventsMax: 100 };
-  const replay = { ...defaults, ...definition?.replay, config: noConfig };
-  const operations = (definition?.object ?? definition?.condition) === undefined ? 0 : 1;
+  const own = isOfCode(given) ? { ...given?.replay, config: noConfig } : given.replay;
+  const mapping = mappingOf(given?.mapping, own?.config);
+  const mappings = [mapping, ...[given?.mappings ?? []].flat().map((each) => each?.mapping)];
+  const replay = isSection(own) ? suitedTo(mappings, { ...defaults, ...own }) : own;
+  const inRefine = (scope: RefineScopeDefinition): RefineScopeDefinition =>
+    suitedTo([scope?.mapping ?? mapping], scope);
+  const { refine, refineAlso, object, condition } = given ?? {};
+  if (refine === undefined && refineAlso !== undefined)
+    throw new InvalidModelError(`the model ${given.name}`, ['has `refineAlso` without `refine`']);
   return {
-    evidence: { operations, effectiveFaults: {} },
+    evidence: { operations: (object ?? condition) === undefined ? 0 : 1, effectiveFaults: {} },
     mutants: [],
-    ...definition,
-    configs: [],
-    mapping: noMapping,
+    ...given,
+    mapping,
     replay,
-    refine: { ...replay, worldsMax: 0 },
-  };
+    // Without a scope, refine gets one that has no specification, and is left out.
+    refine:
+      refine === undefined
+        ? { ...replay, config: noConfig, mapping: noMapping, worldsMax: 0 }
+        : inRefine(refine),
+    ...(Array.isArray(refineAlso) && { refineAlso: refineAlso.map(inRefine) }),
+  } as ModelDefinition;
+}
+
+function isSection(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && !('then' in value);
+}
+
+/** A variant of a model without a specification has inherited the empty mapping. */
+function mappingOf(given: Mapping | undefined, config: unknown): Mapping {
+  if (config === noConfig) return given ?? noMapping;
+  const mapping = given === undefined || given?.module === noMapping.module ? byNameAlone : given;
+  if (mapping?.byName === undefined || typeof config !== 'string') return mapping;
+  return { ...mapping, module: moduleLabel(mapping, config) };
+}
+
+function suitedTo<S extends Pick<Scope, 'options'>>(mappings: readonly Mapping[], scope: S): S {
+  if (!mappings.some((mapping) => mapping?.byName) || !isSection(scope?.options)) return scope;
+  return { ...scope, options: { countsUnsent: true, ...scope.options } };
 }
 
 /**

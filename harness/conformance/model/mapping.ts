@@ -86,6 +86,29 @@ export interface Mapping {
   readonly vocabulary?: Signature;
   /** The mapping's source position, such as `models/raft/mapping.ts:21:24`, if the stack trace has it. */
   readonly at?: string | undefined;
+  /** Set by `mapByName`: its argument. An event without a rule then has its actions inferred. */
+  readonly byName?: ByName;
+  /** Set by the harness in a mapping by name: one entry for each variable of the module. */
+  readonly origins?: readonly Origin[];
+}
+
+/** The argument of `mapByName`: what does not follow from the names. */
+export interface ByName {
+  /**
+   * The variables that are not a field of the nodes, each as a function of the world. In that
+   * world, a node that is down has the state with which it would restart.
+   */
+  readonly variables?: Readonly<Record<string, (world: World) => unknown>>;
+  /** Rules for some types of event, as in a `strict` mapping. The other actions are inferred. */
+  readonly actions?: Mapping['actions'];
+}
+
+/** Where a mapping by name takes a variable from. */
+export interface Origin {
+  readonly variable: string;
+  /** The `field` of one node, a function from nodes to their `fields`, or a function of the `model`. */
+  readonly kind: 'field' | 'fields' | 'messages' | 'model';
+  readonly nodes: readonly NodeId[];
 }
 
 /**

@@ -36,6 +36,8 @@ export interface ModelConfig {
   readonly expect: Expectation;
   /** `verify` checks it only with `--thorough`. `check` and `tlc` ignore this mark. */
   readonly thoroughOnly?: boolean;
+  /** It must hold, with any counts. Set for a comment `EXPECT ok` if the model has no `recorded`. */
+  readonly uncounted?: boolean;
 }
 
 /**
@@ -198,7 +200,7 @@ export interface Model extends ChecksBySetup {
   readonly recorded?: Recorded;
   /** The configurations to model-check. `verify` checks one named `...Large.cfg` only with `--thorough`. */
   readonly configs: readonly ModelConfig[];
-  /** Translates worlds and events to the states and actions of the specification. */
+  /** Translates worlds and events to the states and actions of the specification. Default: `mapByName()`. */
   readonly mapping: Mapping;
   /** Mappings to further modules. Replay checks them in the same runs as `mapping`. */
   readonly mappings?: readonly FurtherMapping[];
@@ -215,9 +217,9 @@ export interface Model extends ChecksBySetup {
   readonly soak?: SoakScope;
   /** For random replay: generous bounds, real network. */
   readonly replay: Scope & {
-    /** The number of random runs. Default: 200, without a specification. */
+    /** The number of random runs. Default: 200. */
     readonly histories: number;
-    /** The most events of a run before it settles. Default: 100, without a specification. */
+    /** The most events of a run before it settles. Default: 100. */
     readonly eventsMax: number;
     /**
      * The number of events after which a history stops settling, and `settled` is checked. Default: 1,000, plus two for
@@ -245,7 +247,7 @@ export interface Model extends ChecksBySetup {
       | ((world: World, run: FinishedRun) => boolean | string | undefined)
       | undefined;
   };
-  /** For exhaustive refinement: small bounds, the network as the spec has it. */
+  /** For exhaustive refinement: small bounds, the network as the spec has it. Without it, `refine` and `drive` do not run. */
   readonly refine: RefineScope;
   /** Further scopes, since no small scope covers everything. `...Large.cfg` runs only with `--thorough` or `lockstep refine`. */
   readonly refineAlso?: readonly RefineScope[];

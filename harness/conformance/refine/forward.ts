@@ -11,7 +11,7 @@ import type { World } from '../../simulation/world.ts';
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { State } from '../../tla/spec.ts';
 import { MappingError } from '../mapping/dictionary.ts';
-import type { Allowed } from '../mapping/explained.ts';
+import { type Allowed, namesAt } from '../mapping/explained.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
 import { checkNodeStep, checkNodes, hasNodeProperties } from '../run/node-properties.ts';
@@ -131,11 +131,13 @@ class StepChecker implements Visitor {
   }
 
   /** A sequence of actions covers each of its edges, although the code never stops between them. */
-  #cover({ actions, path }: Allowed): void {
-    for (const [index, { name }] of actions.entries()) {
-      const source = path[index] as State;
-      this.coverage.cover(source, name, path[index + 1] as State);
-      this.#note(source, name);
+  #cover(answer: Allowed): void {
+    for (const index of answer.actions.keys()) {
+      const source = answer.path[index] as State;
+      for (const name of namesAt(answer, index)) {
+        this.coverage.cover(source, name, answer.path[index + 1] as State);
+        this.#note(source, name);
+      }
     }
   }
 
@@ -170,7 +172,8 @@ function guarded<T>(compute: () => T): T | undefined {
   try {
     return compute();
   } catch (error) {
-    if (error instanceof MappingError || error instanceof EvaluationError) return undefined;
+    if ([MappingError, EvaluationError, ProgramError].some((type) => error instanceof type))
+      return undefined;
     throw error;
   }
 }

@@ -181,6 +181,8 @@ export interface ReplayResult extends Accounted {
   readonly seed: number;
   /** False if the model has no specification, and otherwise absent. */
   readonly specification?: boolean;
+  /** For a mapping by name: where each variable of the specification comes from. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** The limits of each history, for a model without a specification, where they have defaults. */
   readonly limits?: { readonly eventsMax: number; readonly crashesMax: number };
   readonly histories: number;

@@ -1,5 +1,6 @@
 /** What a model declares: the names of its requirements, faults and variations, by kind. */
 import { type Fault, usualFaults } from '../../simulation/fault.ts';
+import { moduleLabel } from '../model/by-name.ts';
 import type { Model } from '../model/model.ts';
 import { hasSpecification } from '../model/no-specification.ts';
 import { stressClaims } from '../model/stress-scope.ts';
@@ -15,9 +16,12 @@ const namesOf = (items: readonly { readonly name: string }[] = []): readonly str
 const oneIf = (given: unknown): readonly string[] => (given ? [''] : []);
 
 export const declared: Record<AccountKind, (model: Declaring) => readonly string[]> = {
-  configs: ({ configs = [] }) => configs.map(({ file }) => file),
-  refine: ({ refine, refineAlso = [] }) =>
-    refine && hasSpecification(refine) ? [refine, ...refineAlso].map(({ config }) => config) : [],
+  configs: ({ configs = [], ...model }) =>
+    configs.length === 0 ? onlyReplayed(model) : configs.map(({ file }) => file),
+  refine: ({ refine, refineAlso = [], replay }) =>
+    refine && hasSpecification(refine)
+      ? [refine, ...refineAlso].map(({ config }) => config)
+      : onlyReplayed({ refine, replay }),
   // Only a loaded configuration has them. See `Ledger.declareFormulas`.
   formulas: () => [],
   specification: moduleNames,
@@ -56,6 +60,17 @@ export const declared: Record<AccountKind, (model: Declaring) => readonly string
   clock: ({ replay }) => oneIf(replay.clock?.share),
 };
 
+/** The configuration of a model that has a specification and no scope for refine. */
+function onlyReplayed({
+  refine,
+  replay: { config },
+}: Pick<Declaring, 'replay'> & {
+  readonly refine?: Model['refine'] | undefined;
+}): readonly string[] {
+  if (config === undefined || refine === undefined) return [];
+  return hasSpecification({ config }) && !hasSpecification(refine) ? [config] : [];
+}
+
 /** Properties that share a name are numbered, so that the count of one cannot hide the zero of another. */
 function distinctNames(properties: readonly { readonly name: string }[] = []): readonly string[] {
   return properties.map((property) => {
@@ -74,7 +89,7 @@ function moduleNames({ mapping, mappings = [], replay }: Declaring): readonly st
   if (mapping === undefined || !hasSpecification({ config: replay.config ?? '' })) return [];
   const names = [mapping.module];
   for (const { mapping: further, config } of mappings) {
-    const name = further.module;
+    const name = moduleLabel(further, config);
     names.push(names.includes(name) ? `${name} (${config}, mapping ${names.length + 1})` : name);
   }
   return names;

@@ -17,7 +17,7 @@ export interface Stage {
 /** `spec` has the configuration of the fixed replay scope. Throws MappingError if the model does not match it. */
 export function stageOf(model: Model, spec: Spec, cache?: SessionCache): Stage {
   const session = bind(spec, model.mapping, strict(model.replay), cache);
-  if (!session.spec.modules.includes(model.mapping.module))
+  if (!session.spec.modules.includes(session.mapping.module))
     throw new MappingError(
       `${nameOf(model.mapping)} does not name a module of ${spec.module}: ${spec.modules.join(', ')}`,
     );

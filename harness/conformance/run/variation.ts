@@ -31,6 +31,7 @@ export function inVariation(model: Model, given: Variation = {}): Model {
     setting,
   );
   const replay = { ...model.replay, ...defined(scope), variation };
+  const { countsUnsent = mapping?.byName !== undefined } = model.replay.options;
   if (replay.config !== model.replay.config)
     throw new ModelError('settings.scope cannot change `config`; return `constants` instead');
   return {
@@ -39,7 +40,11 @@ export function inVariation(model: Model, given: Variation = {}): Model {
     scenarios: [],
     replay: withRestarts(model, {
       ...replay,
-      options: { ...replay.options, ...{ [settingKey]: setting } },
+      options: {
+        ...(countsUnsent && { countsUnsent }),
+        ...replay.options,
+        ...{ [settingKey]: setting },
+      },
     }),
   };
 }

@@ -1,12 +1,13 @@
 /** Finds the fields, message types and timers that nothing looks at, and the options that never vary, in a sample of runs. */
 import type { Spec } from '../../tla/spec.ts';
+import { furtherSessions } from '../mapping/further-mappings.ts';
 import type { Model } from '../model/model.ts';
 import { allHistories } from '../replay/histories.ts';
 import type { UncheckedResult, Unobserved } from '../result/unchecked-result.ts';
 import { scenarioRuns } from '../run/play-scenario.ts';
 import { defaultSeed } from '../run/rounds.ts';
 import { unchecked } from '../run/run.ts';
-import { stageOf } from '../run/stage.ts';
+import { type Stage, stageOf } from '../run/stage.ts';
 import { fixedFields, initialWorlds } from './fixed-options.ts';
 import { mapsField, mapsMessage, mapsTimer } from './mapping-use.ts';
 import {
@@ -50,9 +51,21 @@ function sampledRuns(model: Model, spec: Spec, seed: number): readonly SampledRu
   const histories = Math.min(historiesMax, model.replay.histories);
   const random = [...allHistories(model, session, { seed, histories })];
   return [
-    ...random.map(({ run, checks: { model: varied } }) => ({ ...run, model: varied })),
-    ...[...scenarioRuns(session, unchecked(checks), model)].map((run) => ({ ...run, model })),
+    ...random.map((staged) => ({ ...staged.run, model: withBoundMappings(staged) })),
+    ...[...scenarioRuns(session, unchecked(checks), model)].map((run) => ({
+      ...run,
+      model: withBoundMappings({ session, checks }),
+    })),
   ];
+}
+
+/** A mapping by name has its abstraction only in a session. */
+function withBoundMappings({ session, checks: { model } }: Stage): Model {
+  const mappings = furtherSessions(session, model).map(({ mapping, scope }) => ({
+    mapping,
+    config: scope.config,
+  }));
+  return { ...model, mapping: session.mapping, mappings };
 }
 
 /** A field stands for all fields inside it, if nothing looks at any of them. */

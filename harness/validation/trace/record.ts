@@ -41,7 +41,7 @@ export function recordHistory(model: Model, spec: Spec, options: RecordOptions):
   for (const plan of fc.sample(plans(scope, eventsMax), { seed: options.seed, numRuns: 1 })) {
     for (const event of chosenEvents(scope, plan, run)) run.take(event);
   }
-  return traceText(session, run.finish(true), headerOf(model, options));
+  return traceText(session, run.finish(true), headerOf(model, session, options));
 }
 
 /** Records the run of an event list. */
@@ -54,16 +54,20 @@ export function recordEvents(
   const session = bindWhole(spec, model.mapping, model.replay);
   const run = startRun(session, checksOf(model));
   for (const event of events) if (run.found === undefined) run.take(event);
-  return traceText(session, run.finish(false), headerOf(model, options));
+  return traceText(session, run.finish(false), headerOf(model, session, options));
 }
 
 /** added-variables.ts recognises a recorded trace by the order of the fields here and in its lines. */
-function headerOf(model: Model, { hidden = [] }: Pick<RecordOptions, 'hidden'>): TraceHeader {
+function headerOf(
+  model: Model,
+  session: Session,
+  { hidden = [] }: Pick<RecordOptions, 'hidden'>,
+): TraceHeader {
   return {
     trace: 'lockstep',
     version: 1,
     ...provenanceOf(model),
-    module: model.mapping.module,
+    module: session.mapping.module,
     config: model.replay.config,
     unmentioned: 'unchanged',
     ...(hidden.length === 0 ? {} : { hidden }),

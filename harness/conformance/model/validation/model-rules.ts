@@ -51,6 +51,7 @@ const config = {
     file: name,
     expect: required({ ...expectation, wanted: 'an object, unless the model has `recorded`' }),
     thoroughOnly: flag,
+    uncounted: flag,
   }),
   wanted: '{ file, expect }; a name alone needs `recorded`',
 };

@@ -2,7 +2,7 @@
 import type { SequentialObject } from '../../../consistency/history.ts';
 import { type Event, eventTypes } from '../../../simulation/event.ts';
 import type { Condition } from '../condition.ts';
-import type { Mapping, Signature } from '../mapping.ts';
+import type { ByName, Mapping, Signature } from '../mapping.ts';
 import type { NodeInvariant } from '../node-invariant.ts';
 import type { ScenarioBuilder } from '../scenario.ts';
 import type { NodeChecks } from '../setup.ts';
@@ -32,12 +32,14 @@ import {
 const name = required(text);
 const eventType = oneOf(Object.keys(eventTypes));
 
+const rules = recordOf(either(callback, oneOf(['stutter'])), eventType);
+
 export const mapping: Rule = section<Mapping>({
   module: name,
   hidden: texts,
   strict: flag,
   abstraction: required(callback),
-  actions: required(recordOf(either(callback, oneOf(['stutter'])), eventType)),
+  actions: required(rules),
   vocabulary: section<Signature & { mapping: unknown }>({
     module: name,
     variables: required(texts),
@@ -45,6 +47,8 @@ export const mapping: Rule = section<Mapping>({
     mapping: callback,
   }),
   at: text,
+  byName: section<ByName>({ variables: recordOf(callback), actions: rules }),
+  origins: listOf(anyObject),
 });
 
 export const nodeChecks: Table<NodeChecks> = {

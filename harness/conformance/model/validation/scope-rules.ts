@@ -39,6 +39,7 @@ export const options: Rule = section<WorldOptions>({
   strict: flag,
   runtimeLimits: flag,
   remembers: flag,
+  countsUnsent: flag,
 });
 
 const scope: Table<Scope> = {

@@ -24,13 +24,13 @@ import { refine, replay, run, settingScope } from './scope-rules.ts';
 
 const specified = section<Model>(modelFields);
 
-/** Without a specification, the scope of refine is a copy of that of replay. */
+/** In a model without a scope for refine, that field is a copy of the replay scope. */
 const unspecified = section<Model>({ ...modelFields, refine: anything });
 
 /** Throws InvalidModelError with all that is wrong. */
 export function validateModel(model: Model): void {
   const found: Findings = { problems: [], unknown: [] };
-  applyRule(model.replay?.config === noConfig ? unspecified : specified, model, 'model', found);
+  applyRule(model.refine?.config === noConfig ? unspecified : specified, model, 'model', found);
   if (found.problems.length === 0) checkNodeNames(model, found);
   report(typeof model.name === 'string' ? `the model ${model.name}` : 'the model', found, model);
 }
@@ -129,7 +129,7 @@ function checkNodeNames(model: Model, found: Findings): void {
   const mayNameMore = settings !== undefined && crashable.some((node) => nodes.includes(node));
   check(mayNameMore ? anything : list, crashable, 'replay.crashable');
   if (settings === undefined) check(listOf(list), replay.survives, 'replay.survives');
-  if (replay.config === noConfig) return;
+  if (refine.config === noConfig) return;
   for (const [at, scope] of [refine, ...refineAlso].entries()) {
     const path = at === 0 ? 'refine' : `refineAlso[${at - 1}]`;
     check(list, scope.crashable, `${path}.crashable`);

@@ -12,6 +12,7 @@ import type { World } from '../../../simulation/world.ts';
 import { EvaluationError } from '../../../tla/diagnostic.ts';
 import type { State } from '../../../tla/spec.ts';
 import { MappingError } from '../../mapping/dictionary.ts';
+import { namesAt } from '../../mapping/explained.ts';
 import type { Session } from '../../mapping/session.ts';
 import { createEdgeCoverage } from '../../refine/edges.ts';
 import { eventsOf } from '../../refine/worlds.ts';
@@ -134,8 +135,10 @@ class Explorer {
       }
       if (answer.kind === 'actions') {
         for (const edge of coveredBy(answer, this.#graph.edges.find)) this.#covered.add(edge);
-        for (const [index, { name }] of answer.actions.entries())
-          this.#coverage.cover(answer.path[index] as State, name, answer.path[index + 1] as State);
+        const { actions, path } = answer;
+        for (const index of actions.keys())
+          for (const name of namesAt(answer, index))
+            this.#coverage.cover(path[index] as State, name, path[index + 1] as State);
       }
       this.#enter(at, event, this.#numberOf(step.after));
     } catch (error) {

@@ -1,0 +1,243 @@
+/**
+ * Checks a step for which a mapping by name has no rule. The step is allowed if Next leads from the
+ * state before it to the state after it, by one action or by a few that concern only its node.
+ * Every action found is a step of Next, so an accepted run is a behaviour of the specification.
+ */
+import type { NodeId } from '../../../impl/protocol.ts';
+import { type Applied, applyDetailed } from '../../simulation/apply.ts';
+import type { Event } from '../../simulation/event.ts';
+import type { World } from '../../simulation/world.ts';
+import type { Spec, State, Successor } from '../../tla/spec.ts';
+import { argumentAt, imagesOf, isFunction, Tag, type Value } from '../../tla/values/value.ts';
+import type { Mapping, Origin } from '../model/mapping.ts';
+import { actionKey, isInterrupted, type NamedAction } from './dictionary.ts';
+import { differences } from './difference.ts';
+import type { Allowed, Explained, Forbidden } from './explained.ts';
+import { brokenProperty } from './named-steps.ts';
+import { runningAction } from './running-action.ts';
+import type { StateTable } from './state-table.ts';
+
+/** The most actions of one event, and the most states whose successors are listed for it. */
+const [actionsMax, statesMax] = [8, 200];
+/** So many actions of an event may change a variable that has its old value afterwards. */
+const detoursMax = 2;
+/** The states of a failed search from which the action at fault is sought. */
+const suspectsMax = 8;
+/** The answers are dropped at this number, to bound the memory of long replays. */
+const answersMax = 400_000;
+
+/** Whether the actions of this step are inferred. */
+export function isInferred({ byName, actions }: Mapping, { event }: Applied): boolean {
+  if (byName === undefined) return false;
+  return actions[event.type] === undefined || (isInterrupted(event) && actions.crash === undefined);
+}
+
+/** The actions with arguments that change no variable, such as reads. Only a rule can name one. */
+export function unseenActions({
+  spec,
+  mapping,
+}: Pick<Bound, 'spec' | 'mapping'>): readonly string[] {
+  if (mapping.byName === undefined || Object.keys(mapping.actions).length > 0) return [];
+  return spec.steps.flatMap((name) => {
+    const action = spec.actions.get(name);
+    const isRead = action?.parameters.length && action.writes().length === 0;
+    return isRead ? [`${name} (it changes no variable)`] : [];
+  });
+}
+
+interface Bound {
+  readonly spec: Spec;
+  readonly mapping: Mapping;
+  readonly states: StateTable;
+  readonly stateOf: (world: World) => State;
+  /** Without it, every step is searched for again. */
+  readonly answers?: Map<string, Allowed | Forbidden>;
+}
+
+interface Goal {
+  readonly from: State;
+  readonly to: State;
+  readonly node: NodeId;
+}
+
+/** Throws EvaluationError if the successors of a state cannot be listed. */
+export function inferStep(bound: Bound, step: Applied, from: State, to: State): Explained {
+  if (from === to) return { kind: 'stutter' };
+  const goal = { from, to, node: step.node };
+  const ofCrash = isInterrupted(step.event) ? asStepAndCrash(bound, step, goal) : undefined;
+  if (ofCrash?.kind === 'actions') return ofCrash;
+  const direct = answerFor(bound, goal, step);
+  return direct.kind === 'actions' ? direct : (ofCrash ?? direct);
+}
+
+/** An interrupted step that has left a trace, as the whole step and then a crash. */
+function asStepAndCrash(bound: Bound, step: Applied, goal: Goal): Allowed | Forbidden | undefined {
+  if (!step.effects.some(({ kind }) => kind === 'persist' || kind === 'send')) return undefined;
+  const { crashAfter: _, ...event } = step.event as Extract<Event, { crashAfter?: number }>;
+  const whole = applyDetailed(step.before, event);
+  const middle = whole && bound.stateOf(whole.after);
+  if (middle === undefined || middle === goal.from || middle === goal.to) return undefined;
+  const first = answerFor(bound, { ...goal, to: middle }, step);
+  if (first.kind === 'forbidden') return first;
+  const crash = answerFor(bound, { ...goal, from: middle });
+  if (crash.kind === 'forbidden') return crash;
+  return {
+    kind: 'actions',
+    actions: [...first.actions, ...crash.actions],
+    path: [...first.path, ...crash.path.slice(1)],
+    equivalents: [...(first.equivalents ?? []), ...(crash.equivalents ?? [])],
+  };
+}
+
+/** `step` is given if a handler has made the change. Its function then helps to name the action. */
+function answerFor(bound: Bound, goal: Goal, step?: Applied): Allowed | Forbidden {
+  const { spec, states, answers } = bound;
+  const cached = (name: string, compute: () => Allowed | Forbidden): Allowed | Forbidden => {
+    const key = `${states.idOf(goal.from)}>${states.idOf(goal.to)} by ${goal.node} ${name}`;
+    const answer = answers?.get(key) ?? compute();
+    if (answers?.size === answersMax) answers.clear();
+    answers?.set(key, answer);
+    return answer;
+  };
+  let visited: readonly Path[] | undefined;
+  const found = cached('', () => {
+    const result = search(bound, goal);
+    if ('kind' in result) return brokenProperty(spec, result) ?? result;
+    visited = result;
+    return refusal(goal);
+  });
+  if (found.kind === 'actions') return step ? namedAfterFunction(found, step) : found;
+  if (found.broken !== undefined) return found;
+  const name = step && runningAction(step, spec.steps);
+  return cached(`as ${name}`, () => {
+    const paths = visited ?? (search(bound, goal) as readonly Path[]);
+    return nearestAction(spec, goal, paths.slice(0, suspectsMax), name);
+  });
+}
+
+/** Several actions may make the same change. The last step is called after the function that ran. */
+function namedAfterFunction(found: Allowed, step: Applied): Allowed {
+  const alike = found.equivalents?.at(-1) ?? [];
+  if (alike.length < 2) return found;
+  const names = alike.map(({ name }) => name);
+  const action = alike[names.indexOf(runningAction(step, names) ?? '')];
+  return action ? { ...found, actions: [...found.actions.slice(0, -1), action] } : found;
+}
+
+type Path = Required<Omit<Allowed, 'kind'>>;
+
+/** Breadth-first, so the fewest actions are found. If there are none, returns what it has tried. */
+function search({ spec, mapping, states }: Bound, goal: Goal): Allowed | readonly Path[] {
+  const node = spec.toValue(goal.node);
+  const paths: Path[] = [{ actions: [], path: [goal.from], equivalents: [] }];
+  const seen = new Set([goal.from]);
+  for (const [count, earlier] of paths.entries()) {
+    if (count === statesMax || earlier.actions.length === actionsMax) break;
+    const successors = spec.successors(earlier.path.at(-1) as State);
+    const pathTo = (state: State): Path => {
+      const alike = actionsBetween(successors, state);
+      return {
+        actions: [...earlier.actions, alike[0] as NamedAction],
+        path: [...earlier.path, state],
+        equivalents: [...earlier.equivalents, alike],
+      };
+    };
+    if (successors.some(({ state }) => isSame(state, goal.to)))
+      return { kind: 'actions', ...pathTo(goal.to) };
+    const mayDetour = earlier.actions.length < detoursMax;
+    const isOnTheWay = (value: Value, index: number): boolean => {
+      const [from, to] = [goal.from[index] as Value, goal.to[index] as Value];
+      if (value === from || value === to) return true;
+      const origin = mapping.origins?.[index] as Origin;
+      return (
+        (mayDetour || from !== to) && isOwnChange(origin, goal.node, { node, from, to, value })
+      );
+    };
+    for (const { state } of successors) {
+      if (!state.every(isOnTheWay)) continue;
+      const next = states.canonical(state);
+      if (!seen.has(next)) paths.push(pathTo(next));
+      seen.add(next);
+    }
+  }
+  return paths;
+}
+
+/** Whether an action of this node could give the variable `value` on its way to `to`. */
+function isOwnChange(
+  { kind, nodes }: Origin,
+  name: NodeId,
+  { node, from, to, value }: Readonly<Record<'node' | 'from' | 'to' | 'value', Value>>,
+): boolean {
+  if (kind === 'field') return nodes[0] === name;
+  if (kind === 'model') return from !== to;
+  if (kind === 'messages') return itemsOf(value).every((item) => itemsOf(to).includes(item));
+  if (!isFunction(value) || !isFunction(from)) return false;
+  return imagesOf(value).every(
+    (image, index) => image === imagesOf(from)[index] || argumentAt(value, index) === node,
+  );
+}
+
+function itemsOf(value: Value): readonly Value[] {
+  return typeof value === 'object' && value.tag === Tag.set ? value.items : [];
+}
+
+function isSame(one: State, other: State): boolean {
+  return one.every((value, index) => value === other[index]);
+}
+
+/** One step to this state for each action that has one. */
+function actionsBetween(successors: readonly Successor[], to: State): readonly NamedAction[] {
+  const steps = successors.filter(({ state }) => isSame(state, to));
+  return steps
+    .filter(({ action }, index) => steps.findIndex((step) => step.action === action) === index)
+    .map(actionOf);
+}
+
+function actionOf({ action: name, args }: Successor): NamedAction {
+  return { name, args, key: actionKey({ name, args }) };
+}
+
+function refusal({ from, to }: Goal): Forbidden {
+  const step = { from, before: from, after: to };
+  return { kind: 'forbidden', actions: [], failing: 0, ...step, isInferred: true };
+}
+
+/**
+ * Names the action that a forbidden step was probably meant to be, so that the report can show its
+ * false conjunct: that of the function that ran, or else the one whose result comes closest if its
+ * guards are ignored. It names none if no result is closer than the state before the step.
+ */
+function nearestAction(
+  spec: Spec,
+  goal: Goal,
+  paths: readonly Path[],
+  name: string | undefined,
+): Forbidden {
+  const distanceOf = (state: State): number => differences(spec, [state, goal.to], () => []).length;
+  const blamed = ({ actions, path }: Path, action: NamedAction): Forbidden => ({
+    ...refusal(goal),
+    actions: [...actions, action],
+    failing: actions.length,
+    from: path.at(-1) as State,
+  });
+  const parameters = spec.actions.get(name ?? '')?.parameters;
+  const open = parameters?.map(() => undefined);
+  let best = refusal(goal);
+  let least = distanceOf(goal.from);
+  if (name !== undefined && open !== undefined) {
+    best = blamed(paths[0] as Path, { name, args: [], open, key: `${name}(?)` });
+    least = Number.POSITIVE_INFINITY;
+  }
+  for (const earlier of paths) {
+    const from = earlier.path.at(-1) as State;
+    for (const candidate of [...spec.successors(from), ...spec.nearMisses(from)]) {
+      const { action, args, state } = candidate;
+      if (spec.actions.get(action)?.parameters.length !== args.length) continue;
+      if (name === undefined ? isSame(state, from) : action !== name) continue;
+      const distance = distanceOf(state);
+      if (distance < least) [best, least] = [blamed(earlier, actionOf(candidate)), distance];
+    }
+  }
+  return best;
+}

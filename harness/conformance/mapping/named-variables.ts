@@ -1,0 +1,218 @@
+/**
+ * The abstraction of a mapping by name. A variable is the nodes' field of that name, and `messages`
+ * is the set of all messages sent. A node that is down counts with the state in which it would
+ * restart, so a crash is the step that loses whatever `start` does not recover.
+ */
+import type { NodeId } from '../../../impl/protocol.ts';
+import { filesOf } from '../../simulation/disk.ts';
+import { assumptionOf } from '../../simulation/link.ts';
+import { ask } from '../../simulation/step.ts';
+import type { NodeWorld, World } from '../../simulation/world.ts';
+import { EvaluationError, orError } from '../../tla/diagnostic.ts';
+import type { Spec } from '../../tla/spec.ts';
+import { argumentAt, imagesOf, isFunction, ModelValue } from '../../tla/values/value.ts';
+import { columns, indent } from '../lib/text.ts';
+import type { Mapping, Origin } from '../model/mapping.ts';
+import { meantBy } from '../model/validation/rule.ts';
+import { abstractionOf, MappingError } from './dictionary.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** The mapping with the module that declares the variables. */
+export function withModule(spec: Spec, mapping: Mapping): Mapping {
+  if (mapping.byName === undefined) return mapping;
+  const file = spec.spanOfVariable(spec.variables[0] ?? '')?.file;
+  return { ...mapping, module: file?.replace(/^.*[/\\]|\.tla$/g, '') ?? spec.module };
+}
+
+/** The mapping with its abstraction. Throws MappingError with all variables that match nothing. */
+export function withNamedVariables(spec: Spec, mapping: Mapping, initial: World): Mapping {
+  if (mapping.byName === undefined) return mapping;
+  const bound = (origins: readonly Origin[]): Mapping => ({
+    ...mapping,
+    origins,
+    abstraction: abstractionBy(spec, mapping, origins),
+  });
+  const origins = originsIn(spec, mapping, initial);
+  if (origins.every(({ kind }) => kind !== 'field')) return bound(origins);
+  const plain = abstractionOf(bound(origins), initial);
+  return bound(withShapesOfInit(spec, origins, plain));
+}
+
+function originsIn(spec: Spec, { module, byName }: Mapping, initial: World): readonly Origin[] {
+  const given = Object.keys(byName?.variables ?? {});
+  const owners = ownersOfFields(initial);
+  const unused = [...owners.keys()].filter((field) => !spec.variables.includes(field));
+  const problems = given
+    .filter((name) => !spec.variables.includes(name))
+    .map((name) => `\`variables\` has ${name}, which is none of ${spec.variables.join(', ')}`);
+  const origins = spec.variables.map((variable): Origin => {
+    const nodes = owners.get(variable) ?? [];
+    if (given.includes(variable)) return { variable, kind: 'model', nodes: [] };
+    if (variable === 'messages' && nodes.length > 0)
+      problems.push(`messages could be the messages sent, or the field of ${nodes.join(', ')}`);
+    if (variable === 'messages') return { variable, kind: 'messages', nodes: [] };
+    if (nodes.length === 0) problems.push(unmatched(spec, variable, unused));
+    return { variable, kind: nodes.length === 1 ? 'field' : 'fields', nodes };
+  });
+  if (problems.length === 0) return origins;
+  const candidates = unused.map((field) => `${field} (${owners.get(field)?.join(', ')})`);
+  throw new MappingError(
+    [
+      `the variables of ${module} cannot be mapped by name: ${problems.join('; ')}.`,
+      `Fields without a variable: ${candidates.join(', ') || 'none'}.`,
+      'Rename one side, or give the model `mapping: mapByName({ variables: { name: (world) => value } })`.',
+    ].join('\n'),
+  );
+}
+
+function ownersOfFields({ nodes }: World): ReadonlyMap<string, readonly NodeId[]> {
+  const owners = new Map<string, readonly NodeId[]>();
+  for (const [node, { state }] of nodes) {
+    if (typeof state !== 'object' || state === null || Array.isArray(state)) continue;
+    for (const field of Object.keys(state)) owners.set(field, [...(owners.get(field) ?? []), node]);
+  }
+  return owners;
+}
+
+function unmatched(spec: Spec, variable: string, unused: readonly string[]): string {
+  const span = spec.spanOfVariable(variable);
+  const where = span === undefined ? '' : ` (${span.file}:${span.line}:${span.column})`;
+  const near = meantBy(variable, unused);
+  const hint = near === undefined ? '' : `; did you mean ${near}?`;
+  return `no node starts with a field ${variable}${where}${hint}`;
+}
+
+/**
+ * The field of a single node is either the variable itself or its value at that node. It is the
+ * latter if Init makes the variable a function of just that node, and refuses the field's value.
+ */
+function withShapesOfInit(
+  spec: Spec,
+  origins: readonly Origin[],
+  plain: Fields,
+): readonly Origin[] {
+  let first: ReturnType<Spec['toState']>;
+  try {
+    first = spec.toState(plain);
+  } catch (error) {
+    // The first use of the abstraction reports a value that TLA+ lacks.
+    if (error instanceof TypeError) return origins;
+    throw error;
+  }
+  if (orError(() => spec.isInitial(first)) === true) return origins;
+  const initials = orError(() => spec.initialStates());
+  if (initials instanceof EvaluationError) return origins;
+  return origins.map((origin, index) => {
+    if (origin.kind !== 'field') return origin;
+    const node = spec.toValue(origin.nodes[0]);
+    const isIndexed = initials.every(({ [index]: value }) => {
+      if (value === undefined || value === first[index] || !isFunction(value)) return false;
+      return imagesOf(value).length === 1 && argumentAt(value, 0) === node;
+    });
+    return isIndexed ? { ...origin, kind: 'fields' } : origin;
+  });
+}
+
+function abstractionBy(
+  spec: Spec,
+  { byName }: Mapping,
+  origins: readonly Origin[],
+): Mapping['abstraction'] {
+  const convert = converterFor(spec);
+  const read = ({ variable, kind, nodes }: Origin, world: World): unknown => {
+    const field = (node: NodeId): unknown =>
+      convert((world.nodes.get(node)?.state as Fields | undefined)?.[variable]);
+    switch (kind) {
+      case 'model':
+        return convert(byName?.variables?.[variable]?.(world));
+      case 'messages':
+        refuseFifoLinks(world);
+        return new Set(world.network.everSent.map(convert));
+      case 'field':
+        return field(nodes[0] as NodeId);
+      case 'fields':
+        return new Map(nodes.map((node) => [node, field(node)]));
+    }
+  };
+  return (given) => {
+    const world = withRecoveredStates(given);
+    return Object.fromEntries(origins.map((origin) => [origin.variable, read(origin, world)]));
+  };
+}
+
+/** A FIFO link forgets what it has delivered, so the set would silently lack its messages. */
+function refuseFifoLinks(world: World): void {
+  if (world.options.link === undefined) return;
+  const queued = world.network.inFlight.find((each) => assumptionOf(world, each).order === 'fifo');
+  if (queued === undefined) return;
+  throw new TypeError(
+    `messages holds only what is sent on unordered links, but ${queued.type} travels on a FIFO link; state messages in \`variables\``,
+  );
+}
+
+/** Throws ProgramError if a program cannot start from its records. */
+function withRecoveredStates(world: World): World {
+  const nodes = new Map<NodeId, NodeWorld>();
+  for (const [node, own] of world.nodes) {
+    if (own.up) continue;
+    // The time of the crash keeps the state the same for as long as the node is down.
+    const clock = world.clock && { ...world.clock, now: own.clock?.since ?? 0 };
+    const started = ask({ ...world, clock }, node, (program, now) =>
+      program.start(node, own.records, filesOf(own.disk), now),
+    );
+    nodes.set(node, { ...own, state: started?.state });
+  }
+  return nodes.size === 0 ? world : { ...world, nodes: new Map([...world.nodes, ...nodes]) };
+}
+
+/**
+ * Prepares data for `Spec.toValue`. `null` and `undefined` become `None`. An object whose keys are
+ * all model values becomes a function, because a message is JSON and cannot hold a Map.
+ */
+function converterFor(spec: Spec): (plain: unknown) => unknown {
+  const known = new WeakMap<object, unknown>();
+  const isModelValue = (name: string): boolean => spec.toValue(name) instanceof ModelValue;
+  const convertObject = (plain: object): unknown => {
+    if (Array.isArray(plain)) return Array.from(plain, convert);
+    if (plain instanceof Set) return new Set([...plain].map(convert));
+    if (plain instanceof Map)
+      return new Map([...plain].map(([key, part]) => [convert(key), convert(part)]));
+    if (![Object.prototype, null].includes(Object.getPrototypeOf(plain))) return plain;
+    const entries = Object.entries(plain).map(([key, part]) => [key, convert(part)] as const);
+    const isFunctionOfNodes = entries.length > 0 && entries.every(([key]) => isModelValue(key));
+    return isFunctionOfNodes ? new Map(entries) : Object.fromEntries(entries);
+  };
+  const convert = (plain: unknown): unknown => {
+    if (plain === null || plain === undefined) return 'None';
+    if (typeof plain !== 'object') return plain;
+    // Only what the simulator has frozen cannot have changed since it was converted.
+    if (!Object.isFrozen(plain)) return convertObject(plain);
+    if (!known.has(plain)) known.set(plain, convertObject(plain));
+    return known.get(plain);
+  };
+  return convert;
+}
+
+/** Where each variable comes from, by its name: `the field of rm1, rm2`. */
+export function originTexts({ origins }: Mapping): Readonly<Record<string, string>> | undefined {
+  const textOf = ({ kind, nodes }: Origin): string =>
+    ({
+      model: '`variables` of the model',
+      messages: 'all messages sent',
+      field: `the field of ${nodes.join(', ')}`,
+      fields: `a function from ${nodes.join(', ')} to the field`,
+    })[kind];
+  return origins && Object.fromEntries(origins.map((origin) => [origin.variable, textOf(origin)]));
+}
+
+/** The same as lines of a report. Empty for a mapping that the model has written out. */
+export function originLines(
+  texts: Readonly<Record<string, string>> | undefined,
+): readonly string[] {
+  if (texts === undefined) return [];
+  return [
+    'Mapped by name. A step that changes none of these variables is not compared:',
+    ...indent(columns(Object.entries(texts))),
+  ];
+}

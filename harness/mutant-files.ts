@@ -6,6 +6,7 @@ import {
   type UsedDefinitions,
   usedDefinitions,
 } from './conformance/mutants/automatic/used-definitions.ts';
+import { moduleOfFile } from './conformance/unchecked/compared-modules.ts';
 import { filesBelow, moduleHost, modulesIn, pathFrom, textOf } from './files.ts';
 import { ProjectFileError } from './project-file-error.ts';
 import { checkConfig, filesOf, loadFor, type ProjectPaths } from './project-paths.ts';
@@ -18,7 +19,9 @@ export function sourceFilesOf({ root = '.', sources = [], load }: ProjectPaths) 
 
 /** Modules with bounds (`MC...`) are not mutated. Nor are those in other folders, which no configuration loads. */
 export function specSideOf(project: ProjectPaths): SpecSide {
-  const paths = modulesIn(project.specs).filter((path) => !/\/MC[^/]*$/.test(path));
+  const paths = modulesIn(project.specs).filter(
+    (path) => !/\/MC[^/]*$/.test(path) && project.ownsModule?.(moduleOfFile(path)) !== false,
+  );
   const used = new Map<string, UsedDefinitions>();
   return {
     modules: new Map(paths.map((path) => [path, textOf(path) ?? ''])),

@@ -43,6 +43,8 @@ export interface ProjectPaths {
    * Folders or files of the implementation. Failure reports name their functions that are tagged `@spec Module!Action`.
    */
   readonly sources?: readonly string[];
+  /** Which modules in `specs` belong to this model, for automatic mutants and for what is not checked. Default: all. */
+  readonly ownsModule?: (module: string) => boolean;
   /** The file that exports `model`. Code mutants and branch coverage need it. */
   readonly model?: string;
   /** The folder that `model` and the paths in patches are relative to. Default: the working folder. */

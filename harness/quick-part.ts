@@ -46,6 +46,8 @@ function cheapestConfigs(model: Model, { specs }: ProjectPaths): readonly ModelC
   const candidates = configsOf(model).flatMap((config): readonly Candidate[] => {
     const { expect: expected, file } = config;
     if (!('verdict' in expected) || expected.generated > generatedMax) return [];
+    // A textbook version checks its own, and leaves the proof that it is refined to `verify`.
+    if (file.includes('Textbook') && !model.name.endsWith('/textbook')) return [];
     const { config: asked } = parseConfig(readSource(locateConfig(`${specs}/${file}`)), file);
     const names = [...asked.invariants, ...asked.properties].map(({ name }) => name);
     return [{ config, names, cost: compilingCost + expected.generated }];

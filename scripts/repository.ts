@@ -53,6 +53,29 @@ export function protocolNames(): readonly string[] {
     .sort();
 }
 
+/** `raft/textbook`: the name of a protocol's textbook version, as a list that is empty if it has none. */
+export function textbookOf(protocol: string): readonly string[] {
+  const name = `${protocol}/textbook`;
+  return protocolNames().includes(protocol) && existsSync(join(root, modelPathOf(name)))
+    ? [name]
+    : [];
+}
+
+/** The protocol of a bundled model: `raft` for both `raft` and `raft/textbook`. */
+export function protocolOf(name: string): string {
+  return name.replace(/\/textbook$/, '');
+}
+
+/** Whether a protocol or its textbook version has this name. */
+export function isBundled(name: string): boolean {
+  return protocolNames().includes(name) || textbookOf(protocolOf(name)).includes(name);
+}
+
+/** The file of a bundled model, relative to the repository. */
+export function modelPathOf(name: string): string {
+  return name === protocolOf(name) ? `models/${name}/model.ts` : `models/${name}.ts`;
+}
+
 /** The folder of a protocol's specification; undefined if no protocol has this name. */
 export function specFolder(name: string): string | undefined {
   const folder = join(root, 'specs', name);

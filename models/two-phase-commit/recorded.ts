@@ -11,6 +11,8 @@ export const recorded = {
     "MCTwoPhaseCommitReaderLivenessLarge.cfg": [13468, 100084, 27],
     "MCTwoPhaseCommitLarge.cfg": [161818, 1565735, 36],
     "MCTwoPhaseCommitThreeLarge.cfg": [70665, 613945, 39],
+    "MCTextbookTwoPhaseCommit.cfg": [136, 706, 11],
+    "MCTwoPhaseCommitRefinesTextbook.cfg": [11787, 81536, 31],
   },
   costs: {
     "messagesPerOperationWithFault": 11,

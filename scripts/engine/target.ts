@@ -9,7 +9,7 @@ import { configBeside, configsIn, locateConfig, locateModule } from '../../harne
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { locateSpecified, modelFile } from '../models/located-model.ts';
-import { protocolNames, rootModule, shortPath, specFolder } from '../repository.ts';
+import { isBundled, protocolNames, rootModule, shortPath, specFolder } from '../repository.ts';
 
 export interface Target {
   /** Absolute paths. */
@@ -38,7 +38,7 @@ export async function findTargets(
 ): Promise<readonly Target[]> {
   const file = specFile(argument);
   if (file !== undefined) return [fileTarget(file, options.config)];
-  if (modelFile(argument) !== undefined || protocolNames().includes(argument)) {
+  if (modelFile(argument) !== undefined || isBundled(argument)) {
     const model = await locateSpecified(argument, 'model checking');
     return modelTargets(model, resolve(model.project.specs), options);
   }
@@ -60,7 +60,8 @@ export function modelTargets(
   options: TargetOptions = {},
 ): readonly Target[] {
   const files = new Map<string, Expected | undefined>();
-  for (const { file, expect } of model.configs) files.set(file, expect);
+  for (const { file, expect, uncounted } of model.configs)
+    files.set(file, uncounted ? undefined : expect);
   for (const { spec } of model.mutants) {
     if (spec === undefined || files.has(spec.config)) continue;
     files.set(spec.config, { violation: spec.killedBy });

@@ -9,7 +9,7 @@ import { filesBelow, textOf } from '../../harness/files.ts';
 import { foldersFile } from '../../harness/spec-layout.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import { protocolNames, readText, root } from '../repository.ts';
+import { modelPathOf, protocolNames, readText, root, textbookOf } from '../repository.ts';
 
 /** The specification, the model and everything that it imports, by path. Throws CommandError for an unknown protocol. */
 export function bundledFiles(name: string): ReadonlyMap<string, string> {
@@ -21,7 +21,8 @@ export function bundledFiles(name: string): ReadonlyMap<string, string> {
   const specs = ['.tla', '.cfg', foldersFile]
     .flatMap((ending) => filesBelow(join(root, 'specs', name), ending))
     .map((path) => [relative(root, path), readText(path)] as const);
-  const code = withImports([`models/${name}/model.ts`], (file) => textOf(join(root, file)));
+  const models = [name, ...textbookOf(name)].map(modelPathOf);
+  const code = withImports(models, (file) => textOf(join(root, file)));
   return new Map([...specs, ...code]);
 }
 

@@ -56,7 +56,8 @@ export function saveFailure(protocol: string, failure: Failure): string | undefi
 
 /** Turns a protocol's name, or the path of its model, into part of a file name. */
 export function fileNameOf(protocol: string): string {
-  const name = basename(resolve(protocol).replace(/\/model\.[mc]?[jt]s$/, ''));
+  const path = resolve(protocol).replace(/\/textbook(\.ts)?$/, '-textbook');
+  const name = basename(path.replace(/\/model\.[mc]?[jt]s$/, ''));
   return name.replace(/[^\w.-]+/g, '-').slice(0, 100);
 }
 

@@ -15,7 +15,14 @@ import {
   modelFile,
 } from '../models/located-model.ts';
 import { blamed, unreadableSpec } from '../models/model-error.ts';
-import { protocolNames, readSpecText, rootModule, shortPath, specFolder } from '../repository.ts';
+import {
+  isBundled,
+  protocolNames,
+  readSpecText,
+  rootModule,
+  shortPath,
+  specFolder,
+} from '../repository.ts';
 
 interface Loaded {
   readonly spec: Awaited<ReturnType<typeof loadSpecText>>;
@@ -33,8 +40,7 @@ export interface SpecSource {
 
 /** `config` overrides the configuration that the header names. Throws CommandError. */
 export async function findSpec(name: string, config: string | undefined): Promise<SpecSource> {
-  const isModel =
-    !name.endsWith('.tla') && (protocolNames().includes(name) || modelFile(name) !== undefined);
+  const isModel = !name.endsWith('.tla') && (isBundled(name) || modelFile(name) !== undefined);
   const file = isModel ? undefined : specFile(name);
   if (file !== undefined)
     return {

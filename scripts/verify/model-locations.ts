@@ -7,10 +7,9 @@ import { dirname, join, resolve } from 'node:path';
 import type { PlaceInModel, SourceOf } from '../../harness/conformance/api.ts';
 import { filesIn, pathFrom, textOf } from '../../harness/files.ts';
 import { modelFile } from '../models/located-model.ts';
-import { readText, repositoryRoot, root, shortPath } from '../repository.ts';
+import { modelPathOf, readText, repositoryRoot, root, shortPath } from '../repository.ts';
 
-const modelPath = (word: string): string =>
-  modelFile(word) ?? join(root, 'models', word, 'model.ts');
+const modelPath = (word: string): string => modelFile(word) ?? join(root, modelPathOf(word));
 
 /**
  * The first line that contains the text, in the model's file or else in one beside it. Falls

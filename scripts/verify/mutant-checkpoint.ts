@@ -6,6 +6,7 @@ import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AutomaticMutant, MutantCheckpoint } from '../../harness/conformance/api.ts';
 import { textOf } from '../../harness/files.ts';
+import { fileNameOf } from '../replay/failure-file.ts';
 import type { PartJob } from './part-pool.ts';
 import { folderOf, isCheckpointed, keyOf, ownSources } from './result-cache.ts';
 
@@ -22,7 +23,7 @@ export function checkpointOf(
   const inputs = (): string | undefined => keyOf(job, sources, new Map());
   const atStart = inputs();
   if (atStart === undefined) return undefined;
-  const file = join(folderOf(sources), `${job.protocol}.mutants.${atStart}.jsonl`);
+  const file = join(folderOf(sources), `${fileNameOf(job.protocol)}.mutants.${atStart}.jsonl`);
   const found = job.options.fresh === true ? [] : mutantsIn(file);
   const stored = new Map(found.map((mutant) => [mutant.key, mutant]));
   let isValid = true;

@@ -17,7 +17,8 @@ import { workerFlags } from '../../bin/v8-flags.js';
 import { type PartResult, verdictOfChecks } from '../../harness/conformance/api.ts';
 import { filesBelow, textOf } from '../../harness/files.ts';
 import { modelFile } from '../models/located-model.ts';
-import { root } from '../repository.ts';
+import { fileNameOf } from '../replay/failure-file.ts';
+import { modelPathOf, protocolOf, root } from '../repository.ts';
 import type { PartJob } from './part-pool.ts';
 
 interface CachedResult {
@@ -105,7 +106,7 @@ export const folderOf = (sources: ProgramSources): string =>
 
 function fileOf({ protocol, part, options }: PartJob, sources: ProgramSources): string {
   const effort = options.thorough === true ? '.thorough' : '';
-  return join(folderOf(sources), `${protocol}.${part}${effort}.json`);
+  return join(folderOf(sources), `${fileNameOf(protocol)}.${part}${effort}.json`);
 }
 
 /**
@@ -135,18 +136,23 @@ export function keyOf(
  * The source files that this protocol's parts import. Undefined if its model is not in the bundle.
  */
 function programOf(protocol: string, { files }: ProgramSources): readonly string[] | undefined {
-  const model = `models/${protocol}/model.ts`;
+  const model = modelPathOf(protocol);
   if (files[model] === undefined) return undefined;
   // The name means the user's own model, such as a copy of the bundled one.
   if (modelFile(protocol) !== undefined) return undefined;
-  const found = new Set(['scripts/verify/part-process.ts', model]);
+  const found = new Set([
+    'scripts/verify/part-process.ts',
+    model,
+    modelPathOf(protocolOf(protocol)),
+  ]);
   for (const path of found) for (const next of files[path]?.imports ?? []) found.add(next);
   // Packages are covered by node_modules/.package-lock.json (see `textsOf`).
   return [...found].filter((path) => files[path] !== undefined).sort();
 }
 
 /** The other files that the parts read, and the files that identify the installed packages. */
-export function textsOf(protocol: string, home: string): readonly string[] {
+export function textsOf(name: string, home: string): readonly string[] {
+  const protocol = protocolOf(name);
   const below = (folder: string, ending: string): readonly string[] =>
     filesBelow(join(home, folder), ending).map((path) => path.slice(home.length + 1));
   return [

@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { ModelConfig } from '../../harness/conformance/model/model.ts';
 import { locateConfig } from '../../harness/files.ts';
+import { sourceFilesOf, specSideOf } from '../../harness/mutant-files.ts';
 import { checkModel, configsOf } from '../../harness/parts.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
 import { root, specFolder } from '../../scripts/repository.ts';
-import { models } from './models.ts';
+import { models, textbooks } from './models.ts';
 
 test('every protocol has one name: of its folder, its model, its specification, its code', () => {
   expect(models.length).toBeGreaterThan(0);
@@ -16,6 +17,24 @@ test('every protocol has one name: of its folder, its model, its specification, 
     expect(existsSync(join(root, 'models', name, 'model.ts')), `models/${name}`).toBe(true);
     expect(existsSync(join(root, 'impl', name)), `impl/${name}`).toBe(true);
   }
+});
+
+test.each(textbooks)('$name is named after its file, and has a check of the clients', (model) => {
+  expect(model.name).toBe(model.word);
+  expect(model.object ?? model.condition).toBeDefined();
+  expect(model.configs.some(({ expect: expected }) => 'verdict' in expected)).toBe(true);
+});
+
+test('a textbook version and the full protocol are mutated separately', async () => {
+  const ownFiles = async (name: string): Promise<readonly string[]> => {
+    const { project } = await locateModel(name);
+    return [...specSideOf(project).modules.keys(), ...sourceFilesOf(project).files];
+  };
+  expect(await ownFiles('two-phase-commit/textbook')).toEqual([
+    'specs/two-phase-commit/TextbookTwoPhaseCommit.tla',
+    'impl/two-phase-commit/textbook.ts',
+  ]);
+  expect((await ownFiles('two-phase-commit')).join()).not.toMatch(/textbook/i);
 });
 
 test('verify checks a `thoroughOnly` configuration only with --thorough, and the full suite always does', async () => {

@@ -5,12 +5,17 @@
 import { expect } from 'vitest';
 import type { CheckingPart, PartResult } from '../../harness/conformance/result/verify-result.ts';
 import { type LocatedModel, locateModel } from '../../scripts/models/located-model.ts';
+import { textbookOf } from '../../scripts/repository.ts';
 import { partLines } from '../../scripts/verify/protocol-report.ts';
 import { reproducePart } from '../../scripts/verify/reproduce.ts';
 import { selectedProtocols } from '../selected-protocols.ts';
 
 export const models: readonly LocatedModel[] = await Promise.all(
   selectedProtocols.map(locateModel),
+);
+
+export const textbooks: readonly LocatedModel[] = await Promise.all(
+  selectedProtocols.flatMap(textbookOf).map(locateModel),
 );
 
 /** A part is as it must be when there is nothing to reproduce; else the whole story is the message. */

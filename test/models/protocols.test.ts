@@ -9,6 +9,7 @@ import { afterAll, describe, expect } from 'vitest';
 import { strictly } from '../../harness/conformance/mutants/outdated.ts';
 import type { CheckingPart, PartResult } from '../../harness/conformance/result/verify-result.ts';
 import type { QuickModelResult } from '../../harness/quick-part.ts';
+import { protocolOf, textbookOf } from '../../scripts/repository.ts';
 import { partPool } from '../../scripts/verify/part-pool.ts';
 import { isNightly } from '../effort.ts';
 import { selectedProtocols } from '../selected-protocols.ts';
@@ -34,6 +35,8 @@ async function quickCheck(protocol: string, seed: number): Promise<void> {
     expect.fail([...problems, `npx lockstep verify ${protocol} --seed ${seed}`].join('\n'));
   expect(check.length).toBeGreaterThan(0);
   expect(replayed?.operations).toBeGreaterThan(0);
+  // A textbook version needs no scope for refine.
+  if (refined === undefined && protocol !== protocolOf(protocol)) return;
   expect(refined?.steps).toBeGreaterThan(0);
   expect(refined?.explained).toBe(refined?.steps);
 }
@@ -73,7 +76,9 @@ async function verify(protocol: string): Promise<void> {
   expect(replay.histories - (replay.depth?.varied ?? 0)).toBe(
     model.replay.histories * (replay.rounds ?? 1),
   );
-  expect(refine.steps).toBeGreaterThan(0);
+  expect(result.check.length).toBeGreaterThan(0);
+  expect(replay.operations).toBeGreaterThan(0);
+  if (protocol === protocolOf(protocol)) expect(refine.steps).toBeGreaterThan(0);
   expect(refine.explained).toBe(refine.steps);
   expect(refine.realised + refine.excused).toBe(refine.edges);
   expect([mutants.killed, mutants.total]).toEqual([model.mutants.length, model.mutants.length]);
@@ -81,9 +86,11 @@ async function verify(protocol: string): Promise<void> {
 
 const unchanged = selectedProtocols.filter((name) => !verifiedProtocols.includes(name));
 
-for (const name of [...verifiedProtocols, ...unchanged])
+const names = [...verifiedProtocols, ...unchanged].flatMap((name) => [name, ...textbookOf(name)]);
+
+for (const name of names)
   describe.concurrent(name, () => {
-    const isVerified = verifiedProtocols.includes(name);
+    const isVerified = verifiedProtocols.includes(protocolOf(name));
     if (isVerified) test('every part of verify passes', () => verify(name), timeout);
     // fast-check draws the seed of the histories. The harness shrinks a failing one itself.
     if (!isVerified || isNightly)

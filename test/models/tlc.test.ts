@@ -1,16 +1,17 @@
 import { basename } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { Model } from '../../harness/conformance/model/model.ts';
+import { hasSpecification } from '../../harness/conformance/model/no-specification.ts';
 import { withExpectation } from '../../harness/conformance/result/expectation.ts';
 import type { CheckResult } from '../../harness/conformance/result/result.ts';
 import { runEngine } from '../../scripts/engine/engine.ts';
 import { modelTargets, type Target } from '../../scripts/engine/target.ts';
-import { specFolder } from '../../scripts/repository.ts';
+import { protocolOf, specFolder } from '../../scripts/repository.ts';
 import { disagreements } from '../../scripts/tlc/compare.ts';
 import { runTlc } from '../../scripts/tlc/run.ts';
 import { isWhole } from '../effort.ts';
 import { availableTlc } from './available-tlc.ts';
-import { models } from './models.ts';
+import { models, textbooks } from './models.ts';
 import { TlcRecords } from './tlc-records.ts';
 
 const found = await availableTlc();
@@ -21,11 +22,13 @@ const isLarge = ({ config }: Pick<Target, 'config'>): boolean => config.endsWith
 /** The configurations with an expected result, and those of the scopes of refinement. */
 function targetsOf(model: Model): readonly Target[] {
   const folder = specFolder(model.name) ?? '';
-  const scopes = [model.refine, ...(model.refineAlso ?? [])];
-  const all = [
-    ...modelTargets(model, folder),
-    ...scopes.flatMap(({ config }) => modelTargets(model, folder, { config })),
-  ];
+  const versions = [model, ...textbooks.filter(({ name }) => protocolOf(name) === model.name)];
+  const all = versions.flatMap((version) => [
+    ...modelTargets(version, folder),
+    ...[version.refine, ...(version.refineAlso ?? [])]
+      .filter(hasSpecification)
+      .flatMap(({ config }) => modelTargets(version, folder, { config })),
+  ]);
   return [...new Map(all.map((target) => [target.config, target])).values()];
 }
 

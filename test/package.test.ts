@@ -1,5 +1,5 @@
 /**
- * The package as a stranger gets it: installed with plain npm in an empty folder, from a tarball. The verbs,
+ * The package as a user gets it: installed with plain npm in an empty folder, from a tarball. The verbs,
  * the library and its types work there, and what `lockstep new` writes is compiled, run and broken.
  */
 import {

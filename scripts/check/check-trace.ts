@@ -52,9 +52,13 @@ export async function judgeTraceFile(
       states: steps.states.length,
       ...(judged.flaw === undefined ? {} : { step: judged.step, message: judged.flaw }),
     });
-  else
-    print(
-      `${bracket(verdict)} ${plain(shortPath(resolve(file)))}  ${steps.states.length} states${judged.flaw === undefined ? ', every step is allowed' : `\n${plain(judged.flaw)}`}`,
-    );
+  else {
+    const finding =
+      judged.flaw === undefined
+        ? ', every step is allowed; invariants and properties were not checked'
+        : `\n${plain(judged.flaw)}`;
+    const name = plain(shortPath(resolve(file)));
+    print(`${bracket(verdict)} ${name}  ${steps.states.length} states${finding}`);
+  }
   return exitCode;
 }

@@ -1,7 +1,7 @@
 /**
  * Evidence that an existing path is Lockstep's to remove or replace (owned-path.ts). It is always
  * positive: a mark that says "temporary", or content that the same command writes. A name or a
- * location alone is none.
+ * location alone is not evidence.
  */
 import { lstatSync, mkdtempSync, readdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';

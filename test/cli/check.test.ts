@@ -85,7 +85,10 @@ describe('check on a file without a .cfg', () => {
     const written = ['--dump-trace', file, '--dump-graph', join(folder, 'g.dot')];
     expect(await check('--const', 'N=3', ...written)).toMatchObject({ status: 11 });
     expect(readFileSync(join(folder, 'g.dot'), 'utf8')).toContain('1 -> 2');
-    expect(await check('--const', 'N=3', '--load-trace', file)).toMatchObject({ status: 0 });
+    expect(await check('--const', 'N=3', '--load-trace', file)).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining('invariants and properties were not checked'),
+    });
     const broken = await check('--const', 'N=2', '--load-trace', file);
     expect(broken.status).toBe(12);
     expect(broken.stdout).toContain('false: x < N');

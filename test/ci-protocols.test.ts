@@ -5,8 +5,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { changedFiles, forkPoint, recentPoint, upstreamPoint } from '../scripts/dev/ci/changes.ts';
 import { chooseProtocols } from '../scripts/dev/ci/choose-protocols.ts';
+import { slowSuites, untouchedSuites } from '../scripts/dev/ci/choose-suites.ts';
 import { protocolNames, root } from '../scripts/repository.ts';
 import { temporaryFolder } from './runtime/temporary-folder.ts';
+import { readTree } from './tidy/tree.ts';
 
 const among = ['saga', 'newsql', 'paxos-commit'];
 
@@ -31,6 +33,28 @@ test('every changed protocol is verified, and the most changed one joins the sam
   expect(verified).toEqual(protocolNames());
   expect(sampled).toContain('tcp');
   expect(sampled.length).toBeLessThan(verified.length / 2);
+});
+
+const isOmitted = (file: string, changed: string) =>
+  untouchedSuites([changed]).some(({ tests }) => tests.some((start) => file.startsWith(start)));
+
+test.each([
+  ['test/cli/fuzz-async.test.ts', 'concurrent/control/watchdog.ts'],
+  ['test/runtime/data-folders/released.test.ts', 'impl/saga/company.ts'],
+  ['test/study/site.test.ts', 'models/saga/lesson.ts'],
+  ['test/package.test.ts', 'test/package/install.ts'],
+  ['test/package.test.ts', 'package-lock.json'],
+  ['test/cli/test-drive/system.test.ts', 'test/cli/own-folder.ts'],
+])('CI runs %s after a change of %s, but not of an unrelated file', (file, changed) => {
+  expect([isOmitted(file, changed), isOmitted(file, 'scripts/judge.ts')]).toEqual([false, true]);
+});
+
+test('the slow suites name only paths that exist, and no test of the harness', () => {
+  const paths = [...readTree().keys()];
+  const starts = slowSuites.flatMap(({ tests, sources }) => [...tests, ...sources]);
+  expect(starts.filter((start) => !paths.some((path) => path.startsWith(start)))).toEqual([]);
+  const ofHarness = paths.filter((path) => path.startsWith('test/harness/'));
+  expect(ofHarness.filter((path) => isOmitted(path, 'scripts/judge.ts'))).toEqual([]);
 });
 
 function checkout() {

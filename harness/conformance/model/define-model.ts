@@ -137,8 +137,10 @@ function withDefaults(given: ShortModelDefinition): ModelDefinition {
   const mapping = mappingOf(given?.mapping, own?.config);
   const mappings = [mapping, ...[given?.mappings ?? []].flat().map((each) => each?.mapping)];
   const replay = isSection(own) ? suitedTo(mappings, { ...defaults, ...own }) : own;
-  const inRefine = (scope: RefineScopeDefinition): RefineScopeDefinition =>
-    suitedTo([scope?.mapping ?? mapping], scope);
+  const inRefine = (stated: RefineScopeDefinition): RefineScopeDefinition => {
+    const scope = withoutEmptyMapping(stated);
+    return suitedTo([scope?.mapping ?? mapping], scope);
+  };
   const { refine, refineAlso, object, condition } = given ?? {};
   if (refine === undefined && refineAlso !== undefined)
     throw new InvalidModelError(`the model ${given.name}`, ['has `refineAlso` without `refine`']);
@@ -167,6 +169,13 @@ function mappingOf(given: Mapping | undefined, config: unknown): Mapping {
   const mapping = given === undefined || given?.module === noMapping.module ? byNameAlone : given;
   if (mapping?.byName === undefined || typeof config !== 'string') return mapping;
   return { ...mapping, module: moduleLabel(mapping, config) };
+}
+
+/** So has a scope that is made from the stand-in for a missing one. */
+function withoutEmptyMapping(scope: RefineScopeDefinition): RefineScopeDefinition {
+  if (scope?.mapping?.module !== noMapping.module || scope.config === noConfig) return scope;
+  const { mapping: _, ...rest } = scope;
+  return rest as RefineScopeDefinition;
 }
 
 function suitedTo<S extends Pick<Scope, 'options'>>(mappings: readonly Mapping[], scope: S): S {

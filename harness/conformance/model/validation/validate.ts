@@ -30,7 +30,8 @@ const unspecified = section<Model>({ ...modelFields, refine: anything });
 /** Throws InvalidModelError with all that is wrong. */
 export function validateModel(model: Model): void {
   const found: Findings = { problems: [], unknown: [] };
-  applyRule(model.refine?.config === noConfig ? unspecified : specified, model, 'model', found);
+  const lacksRefine = [model.replay?.config, model.refine?.config].includes(noConfig);
+  applyRule(lacksRefine ? unspecified : specified, model, 'model', found);
   if (found.problems.length === 0) checkNodeNames(model, found);
   report(typeof model.name === 'string' ? `the model ${model.name}` : 'the model', found, model);
 }
@@ -129,7 +130,7 @@ function checkNodeNames(model: Model, found: Findings): void {
   const mayNameMore = settings !== undefined && crashable.some((node) => nodes.includes(node));
   check(mayNameMore ? anything : list, crashable, 'replay.crashable');
   if (settings === undefined) check(listOf(list), replay.survives, 'replay.survives');
-  if (refine.config === noConfig) return;
+  if ([replay.config, refine.config].includes(noConfig)) return;
   for (const [at, scope] of [refine, ...refineAlso].entries()) {
     const path = at === 0 ? 'refine' : `refineAlso[${at - 1}]`;
     check(list, scope.crashable, `${path}.crashable`);

@@ -219,6 +219,12 @@ Next == (\E v \in Voter : Withdraw(v)) \/`;
   });
 });
 
+it('a scope for refine that is made from the missing one uses the mapping of the model', () => {
+  const model = modelOf();
+  const scope = { ...model.refine, config: 'Election.cfg', faults: [], worldsMax: 999 };
+  expect(refine(defineModel({ ...model, refine: scope }), specOf()).explained).toBeGreaterThan(0);
+});
+
 describe('a crash', () => {
   const interrupted = [{ ...votes('v1'), crashAfter: 1 }];
 

@@ -27,7 +27,7 @@ import { blamed } from './models/model-error.ts';
 import { labFolder, labNames } from './new/lab-files.ts';
 import { guarantees } from './readme/guarantees.ts';
 import { inBookOrder } from './readme/tables.ts';
-import { readText, root, shortPath } from './repository.ts';
+import { protocolNames, readText, root, shortPath } from './repository.ts';
 import { partPool } from './verify/part-pool.ts';
 
 export interface SiteOptions {
@@ -36,13 +36,10 @@ export interface SiteOptions {
   readonly json?: boolean;
 }
 
-/** Includes all protocols if `names` is empty. Returns the exit code. */
+/** Without `names`, includes the project's models, or else the bundled protocols. Returns the exit code. */
 export async function site(names: readonly string[], options: SiteOptions): Promise<number> {
-  const wanted = names.length > 0 ? [...new Set(names)] : allModels();
-  if (wanted.length === 0) {
-    const message = 'there is no model.ts in this folder or its subfolders';
-    throw new CommandError(exitCodes.noInput, message, 'lockstep new <name> writes an example.');
-  }
+  const own = names.length > 0 ? [...new Set(names)] : allModels();
+  const wanted = own.length > 0 ? own : protocolNames();
   const folder = resolve(options.out ?? join('out', 'study'));
   const isLab = (name: string): boolean => labNames.includes(name) && modelFile(name) === undefined;
   const models = await Promise.all(wanted.filter((name) => !isLab(name)).map(locateModel));

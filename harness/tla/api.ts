@@ -52,7 +52,7 @@ export { changesOf, whole } from './trace/changes.ts';
 export { writeTrace, readTrace } from './trace/files.ts';
 export { writeGraph } from './trace/graph.ts';
 export { judgeTrace } from './trace/judge.ts';
-export { labelTrace, type TraceState } from './trace/label.ts';
+export { closingStep, type TraceState } from './trace/label.ts';
 export { type OutcomeJson, outcomeJson } from './trace/outcome-json.ts';
 export {
   behaviourModule,

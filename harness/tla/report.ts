@@ -7,7 +7,7 @@ import type { Falsehood } from './spec.ts';
 import type { Specification } from './specification.ts';
 import type { Span } from './syntax/ast.ts';
 import { changesOf, whole } from './trace/changes.ts';
-import type { TraceState } from './trace/label.ts';
+import { closingStep, type TraceState } from './trace/label.ts';
 import { show } from './values/print.ts';
 import { Tag, type Value } from './values/value.ts';
 
@@ -45,7 +45,11 @@ function describeCounterexample(
 ): string[] {
   const lines: string[] = [];
   if (trace.length > 0) lines.push(...formatTrace(spec, trace));
-  if (loop !== undefined) lines.push(`     back to state ${loop + 1}, for ever`);
+  if (loop !== undefined) {
+    const back = closingStep(spec, trace, loop);
+    const by = back === undefined || back.action === 'Stuttering' ? '' : `${callOf(back)}: `;
+    lines.push(`     ${by}back to state ${loop + 1}, for ever`);
+  }
   if (trace.length > 0) lines.push('');
   lines.push(violation.message);
   if (violation.falsehood !== undefined) lines.push(...formatFalsehood(violation.falsehood));
@@ -70,8 +74,6 @@ function formatDisabled({ action, guard, tried }: DisabledAction): string[] {
 /** One block for each state: the action that led there, then what it changed. */
 export function formatTrace(spec: Specification, trace: readonly TraceState[]): string[] {
   return trace.flatMap((step, i) => {
-    const { action, args } = step;
-    const call = args.length === 0 ? action : `${action}(${args.map(show).join(', ')})`;
     const shown = shownFields(spec, step);
     const before = i === 0 ? undefined : shownFields(spec, trace[i - 1] as TraceState);
     const changes = [...shown].flatMap(([name, value]) => {
@@ -79,12 +81,16 @@ export function formatTrace(spec: Specification, trace: readonly TraceState[]): 
       return old === undefined ? [whole(name, value)] : changesOf(name, old, value);
     });
     return [
-      `${String(i + 1).padStart(3)}  ${call}`,
+      `${String(i + 1).padStart(3)}  ${callOf(step)}`,
       ...(changes.length === 0
         ? ['     (nothing changes)']
         : changes.map((line) => `     ${line}`)),
     ];
   });
+}
+
+function callOf({ action, args }: TraceState): string {
+  return args.length === 0 ? action : `${action}(${args.map(show).join(', ')})`;
 }
 
 /** The variables, or what the ALIAS shows in their place. */

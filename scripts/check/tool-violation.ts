@@ -5,10 +5,10 @@
 import {
   type CheckOutcome,
   type Counterexample,
+  closingStep,
   codeOf,
   type Definition,
   describeOutcome,
-  labelTrace,
   place,
   resolveOverride,
   type Span,
@@ -20,7 +20,6 @@ import {
   type Value,
   type Violation,
   variableOrder,
-  withHost,
 } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import {
@@ -115,14 +114,12 @@ function printTrace(checked: Checked, { trace, loop }: Counterexample): void {
   }
   if (loop === undefined) return;
   const rows = trace.slice(loop).map(({ state }) => Int32Array.from(state, codeOf));
-  const [first, last] = [rows[0], rows.at(-1)] as [Int32Array, Int32Array];
+  const first = rows[0] as Int32Array;
   if (rows.every((row) => row.every((code, i) => code === first[i]))) {
     printMessage('stuttering', `${trace.length + 1}: Stuttering`, 'state');
     return;
   }
-  // The outcome does not name the step that closes the loop, so that step is taken once more.
-  const [, back] = withHost({ print: () => undefined }, () => labelTrace(spec, [last, first]));
-  const label = actionLabel(checked, back as TraceState);
+  const label = actionLabel(checked, closingStep(spec, trace, loop) as TraceState);
   printMessage('backToState', `${loop + 1}: Back to state: ${label}\n`, 'state');
 }
 

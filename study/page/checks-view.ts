@@ -58,7 +58,7 @@ function methodsOf(model: Model): readonly Row[] {
   return [
     [
       'Model checking',
-      isSpecified && `The specification, in ${plural(configs.length, 'configuration')}.`,
+      configs.length > 0 && `The specification, in ${plural(configs.length, 'configuration')}.`,
     ],
     [
       'Random runs',
@@ -68,7 +68,8 @@ function methodsOf(model: Model): readonly Row[] {
     ['What clients see', clients && `${sentence(clients)}.`],
     [
       'Refinement',
-      isSpecified && `Every run of the code in ${plural(1 + refineAlso.length, 'small scope')}.`,
+      hasSpecification(model.refine) &&
+        `Every run of the code in ${plural(1 + refineAlso.length, 'small scope')}.`,
     ],
     ['Soak', model.soak && 'Long runs on a clock, under load and faults.'],
     [

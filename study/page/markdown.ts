@@ -14,6 +14,8 @@ import { pairView, readPair } from './pair-view.ts';
 import { sequenceView } from './sequence-view.ts';
 import { codeView } from './step-view.ts';
 import { stepperView } from './stepper-view.ts';
+import { readTextbook, textbookView } from './textbook-view.ts';
+import { variantOf, variantView } from './variant-view.ts';
 
 export interface Surroundings {
   /** The folder of the text, in the project. */
@@ -141,12 +143,7 @@ function blocks(all: readonly Token[], around: Surroundings): Markup {
           tableView(token, around)
         );
       case 'html':
-        return token.raw.startsWith('<!-- pair:')
-          ? pairView(
-              readPair(token.raw, around.texts ?? new Map(), around.configs ?? []),
-              token.raw,
-            )
-          : inline([token], around);
+        return commentView(token.raw, around) ?? inline([token], around);
       case 'hr':
         return markup`<hr>`;
       case 'def':
@@ -155,6 +152,16 @@ function blocks(all: readonly Token[], around: Surroundings): Markup {
         return inline([token], around);
     }
   })}`;
+}
+
+/** The figure that a comment stands for, if any. */
+function commentView(
+  comment: string,
+  { texts = new Map(), configs = [] }: Surroundings,
+): Markup | undefined {
+  if (comment.startsWith('<!-- pair:')) return pairView(readPair(comment, texts, configs), comment);
+  if (!/^<!-- textbook(:| -->)/.test(comment)) return undefined;
+  return textbookView(readTextbook(comment, texts, configs), comment);
 }
 
 function tableView({ header, rows }: Tokens.Table, around: Surroundings): Markup {
@@ -179,7 +186,7 @@ function switchesView({ header, rows }: Tokens.Table, around: Surroundings): Mar
       );
   return markup`<figure class="switches"><header>${cells(header)}</header>${rows.map(
     (row, index) =>
-      markup`<div class="rule"><label><input type="checkbox" role="switch" value="${configs[index]}" autocomplete="off" checked disabled>${cells(row)}</label><div class="checks"></div></div>`,
+      markup`<div class="rule"><label><input type="checkbox" role="switch" value="${configs[index]}" autocomplete="off" checked disabled>${cells(row)}</label>${variantView(variantOf(configs[index] ?? '', around.texts ?? new Map(), around.configs ?? []))}<div class="checks"></div></div>`,
   )}</figure>`;
 }
 

@@ -1,9 +1,10 @@
 /** A definition beside its function, where a README has the comment `<!-- pair: ... -->`. study/README.md has its form. */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { ConfigData, Passage, Patch } from '../player/data.ts';
-import { definitionOf, functionOf, withNames } from '../player/definitions.ts';
+import { definitionOf, functionOf, taggedFunctionOf, withNames } from '../player/definitions.ts';
 import { fileOfModule, type Texts } from '../player/edits.ts';
 import { markedView } from './step-view.ts';
+import { type Difference, editOf, variantOf, variantView } from './variant-view.ts';
 
 interface Side {
   readonly passage: Passage;
@@ -17,6 +18,8 @@ export interface LessonPair {
   /** The configuration that shows what happens without the rule, and the edit that it needs for that. */
   readonly config: string | undefined;
   readonly patches: readonly Patch[];
+  /** What is checked while the switch is off. */
+  readonly variant: readonly Difference[];
 }
 
 const form =
@@ -41,15 +44,16 @@ export function readPair(
   if (name === undefined) return undefined;
   const definition = definitionOf(name, fileOfModule(module, texts) ?? '', texts);
   const spec = sideOf(definition && withNames(definition, texts), guard);
-  const tag = new RegExp(
-    `@spec ${module}!${name}\\b[^]*?\\*/\\s*(?:export )?(?:function|const) (\\w+)`,
-  );
-  const [code] = [...texts].flatMap(([path, text]) => {
-    const own = file === undefined ? tag.exec(text)?.[1] : `/${path}`.endsWith(`/${file}`) && func;
-    return (own && sideOf(functionOf(own, path, texts), line)) || [];
-  });
+  const functions =
+    func === undefined
+      ? [taggedFunctionOf(module, name, texts)]
+      : [...texts.keys()]
+          .filter((path) => `/${path}`.endsWith(`/${file}`))
+          .map((path) => functionOf(func, path, texts));
+  const [code] = functions.flatMap((passage) => sideOf(passage, line) ?? []);
   if (!spec || !code || (config && !configs.some((each) => each.name === config))) return undefined;
-  if (instead === undefined) return { spec, code, config, patches: [] };
+  if (instead === undefined)
+    return { spec, code, config, patches: [], variant: variantOf(config ?? '', texts, configs) };
   if (guard === undefined) return undefined;
   const text = texts.get(spec.passage.file) ?? '';
   const from = text.indexOf(guard, text.split('\n', spec.passage.line - 1).join('\n').length);
@@ -58,6 +62,7 @@ export function readPair(
     code,
     config,
     patches: [{ file: spec.passage.file, from, to: from + guard.length, text: instead }],
+    variant: [editOf(spec.passage, guard, instead)],
   };
 }
 
@@ -69,10 +74,12 @@ function sideOf(passage: Passage | undefined, quoted: string | undefined): Side 
 export function pairView(pair: LessonPair | undefined, comment: string): Markup {
   if (pair === undefined)
     return markup`<p class="banner lost">This does not match the sources: <code>${comment}</code></p>`;
-  const { spec, code, config, patches } = pair;
-  const how = patches[0] ? markup` with <code>${patches[0].text}</code> in its place` : '';
-  return markup`<figure class="pair${config && ' switches'}"><div class="twice">${markedView(spec.passage, spec.marked)}${markedView(code.passage, code.marked)}</div>${
+  const { spec, code, config, patches, variant } = pair;
+  const how = patches[0]
+    ? markup`with <code>${patches[0].text}</code> in its place`
+    : 'a variant that lacks it';
+  return markup`<figure class="pair${config && ' switches'}${patches.length > 0 && ' edits'}"><div class="twice">${markedView(spec.passage, spec.marked)}${markedView(code.passage, code.marked)}</div>${
     config &&
-    markup`<div class="rule"><label><input type="checkbox" role="switch" value="${config}" data-patches="${JSON.stringify(patches)}" autocomplete="off" checked disabled><span>This rule</span><span>Switch it off, and the model checker runs${how || ' without it'}.</span></label><div class="checks"></div></div>`
+    markup`<div class="rule"><label><input type="checkbox" role="switch" value="${config}" data-patches="${JSON.stringify(patches)}" autocomplete="off" checked disabled><span>This rule</span><span>Switch it off, and the model checker runs ${how}.</span></label>${variantView(variant)}<div class="checks"></div></div>`
   }</figure>`;
 }

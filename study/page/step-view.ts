@@ -118,7 +118,7 @@ function sectionView(title: string, passage: Passage, lines: readonly Markup[]):
   }</section>`;
 }
 
-function whereView({ file, line }: Pick<Passage, 'file' | 'line'>): Markup {
+export function whereView({ file, line }: Pick<Passage, 'file' | 'line'>): Markup {
   return markup`<a class="where" href="#file=${encodeURIComponent(file)}&amp;line=${line}">${file.replace(/^.*\//, '')}:${line}</a>`;
 }
 
@@ -135,7 +135,7 @@ function isFalse(passage: Passage, index: number, verdict: Verdict): boolean {
 }
 
 /** A line of TypeScript wraps, indented past its own start. A line of TLA+ never does, because its alignment has a meaning. */
-function lineView(
+export function lineView(
   { text, inks = [] }: Line,
   language: Language,
   kind = '',

@@ -15,6 +15,7 @@ import { describeDiagnostics } from '../../harness/tla/describe-diagnostics.ts';
 import { DiagnosticError, EvaluationError } from '../../harness/tla/diagnostic.ts';
 import { counterexampleOf } from './counterexample.ts';
 import type { CodeChange, Script } from './data.ts';
+import { definitionOf } from './definitions.ts';
 import { keySteps, runPlayback } from './frames.ts';
 import { worstOf } from './observe.ts';
 import { type Recording, recordingOf } from './playback.ts';
@@ -64,7 +65,7 @@ export function runChecks(
 ): Promise<void> {
   const checks: readonly Check[] = [
     ...configs.map(
-      (config): Check => [config, (onProgress) => modelCheck(player, config, onProgress)],
+      (config): Check => [config, (onProgress) => modelCheck(player, config, onProgress, true)],
     ),
     ...(code === undefined
       ? []
@@ -95,7 +96,13 @@ export async function runInOrder(
   }
 }
 
-export function modelCheck(player: Player, config: string, onProgress: OnProgress): Outcome {
+/** With `showsFormula`, a violation comes with the definition of its property. */
+export function modelCheck(
+  player: Player,
+  config: string,
+  onProgress: OnProgress,
+  showsFormula = false,
+): Outcome {
   const spec = player.spec(config);
   const outcome = check(spec.specification, {
     ...limits,
@@ -114,8 +121,15 @@ export function modelCheck(player: Player, config: string, onProgress: OnProgres
   return {
     verdict: 'violation',
     words: `${title} ${plainText(words).replace(/[^.”]$/, '$&.')} Searched ${effort}.`,
+    ...(showsFormula && formulaOf(player, config, violation.name)),
     recording,
   };
+}
+
+function formulaOf({ data }: Player, config: string, name: string): Pick<Outcome, 'detail'> {
+  const root = data.configs.find((each) => each.name === config)?.root ?? '';
+  const found = /^\w+$/.test(name) && definitionOf(name, root, new Map(data.texts));
+  return found ? { detail: found.lines.map(({ text }) => text).join('\n') } : {};
 }
 
 async function playScenarios(player: Player, { change }: NonNullable<CheckPlan['code']>) {

@@ -1,11 +1,14 @@
 /** A counterexample of the model checker as a recording, for the same stepper as a run of the code. */
 import type { Counterexample } from '../../harness/tla/check.ts';
 import { orError } from '../../harness/tla/diagnostic.ts';
+import type { LoadedSpec } from '../../harness/tla/engine.ts';
 import type { Spec, State } from '../../harness/tla/spec.ts';
-import type { TraceState } from '../../harness/tla/trace/label.ts';
+import { closingStep, type TraceState } from '../../harness/tla/trace/label.ts';
 import { callText } from './call-text.ts';
 import { changesIn } from './changes.ts';
-import type { ProtocolData } from './data.ts';
+import type { Passage, ProtocolData, TaggedFunction } from './data.ts';
+import { taggedFunctionOf } from './definitions.ts';
+import type { Texts } from './edits.ts';
 import { functionsOfAction } from './functions-of-action.ts';
 import { falseInvariants } from './observe.ts';
 import { passageOf } from './passages.ts';
@@ -14,8 +17,17 @@ import { stateTables } from './state-tables.ts';
 import { violationOf, wordsOfProperty } from './verdicts.ts';
 import { sentence, strong } from './words.ts';
 
-export function counterexampleOf(data: ProtocolData, spec: Spec, found: Counterexample): Recording {
-  const { violation, trace, loop } = found;
+export function counterexampleOf(
+  data: ProtocolData,
+  spec: LoadedSpec,
+  found: Counterexample,
+): Recording {
+  const { violation } = found;
+  // The step that closes a lasso is shown last, so the steps that repeat follow the loop's first state.
+  const back =
+    found.loop === undefined ? [] : closingStep(spec.specification, found.trace, found.loop);
+  const trace = found.trace.concat(back ?? []);
+  const loop = found.loop === undefined ? undefined : Math.min(found.loop + 1, trace.length - 1);
   const variables = new Map(data.variables);
   const texts = { texts: new Map(data.texts), variables };
   const steps = trace.map((step, index) => named(spec, step, trace[index - 1]?.state));
@@ -29,7 +41,7 @@ export function counterexampleOf(data: ProtocolData, spec: Spec, found: Countere
     const change = { variables: spec.variables, before: trace[index - 1]?.state, after: state };
     const broken = isLast ? [violation.name, ...falseInvariants(spec, state)] : [];
     const passage = passageOf(spec, action, texts);
-    const [code] = functionsOfAction(data.functions, action, spec.modules);
+    const code = passage && codeOf(data, spec, passage, texts.texts);
     return {
       sentence: [strong(titles[index] ?? '')],
       occasion: index === loop && !isLast ? ['the loop begins here'] : undefined,
@@ -58,6 +70,21 @@ export function counterexampleOf(data: ProtocolData, spec: Spec, found: Countere
   return { timeline: { kind: 'sequence', lanes: [], rows }, frames, loop };
 }
 
+/** The page does not run a textbook version, so its functions are known only by their text. */
+function codeOf(
+  { functions }: ProtocolData,
+  { modules }: Spec,
+  { name: action, file }: Passage,
+  texts: Texts,
+): TaggedFunction | undefined {
+  const module = file.replace(/^.*\/|\.tla$/g, '');
+  const tag = `${module}!${action}`;
+  const written = taggedFunctionOf(module, action, texts);
+  if (written === undefined || functions.some((each) => each.tag === tag))
+    return functionsOfAction(functions, action, modules)[0];
+  return { ...written, action, tag };
+}
+
 function verdictOf(
   { properties }: ProtocolData,
   { violation, trace, loop }: Counterexample,
@@ -74,7 +101,7 @@ function verdictOf(
   const repeated =
     loop === trace.length - 1
       ? ' The system can stay in this state for ever.'
-      : ` Steps ${loop + 1} to ${trace.length} can repeat for ever.`;
+      : ` Steps ${loop + 2} to ${trace.length + 1} can repeat for ever.`;
   return { ...verdict, words: [...verdict.words, repeated] };
 }
 

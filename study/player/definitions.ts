@@ -43,6 +43,22 @@ export function functionOf(name: string, file: string, texts: Texts): Passage | 
   return passageAt(pattern.exec(texts.get(file) ?? ''), name, file);
 }
 
+/** The function that is tagged as this action. Both names must be identifiers. */
+export function taggedFunctionOf(
+  module: string,
+  action: string,
+  texts: Texts,
+): Passage | undefined {
+  const tag = new RegExp(
+    `@spec ${module}!${action}\\b[^]*?\\*/\\s*(?:export )?(?:function|const) (\\w+)`,
+  );
+  for (const [file, text] of texts) {
+    const name = tag.exec(text)?.[1];
+    if (name !== undefined) return functionOf(name, file, texts);
+  }
+  return undefined;
+}
+
 function passageAt(match: RegExpExecArray | null, name: string, file: string): Passage | undefined {
   if (match === null) return undefined;
   const line = match.input.slice(0, match.index).split('\n').length;

@@ -47,16 +47,18 @@ function testLesson(site: Site, page: () => Page): void {
 
   test('has a guard beside its line of code, with names that open, and a switch', async () => {
     expect((await textsOf(page(), '.pair .marked')).slice(0, 2)).toEqual([
-      expect.stringContaining('votes \\cup {rm} = RM'),
-      `${voteGuard}\n`,
+      expect.stringContaining('votes = RM'),
+      expect.stringContaining('votes.size < state.participants.length'),
     ]);
     const click = (selector: string) =>
       page().$eval(selector, (each) => (each as HTMLElement).click());
-    await click('.pair [data-name=Enter]');
+    await click('.pair [data-name=ToAll]');
     await page().waitForSelector('.opened');
-    expect(await textOf(page(), '.opened')).toContain("phase'");
+    expect(await textOf(page(), '.opened')).toContain('Message(type');
     await click('.pair [role=switch]');
+    await page().waitForSelector('.pair .variant .added', { visible: true });
     await page().waitForSelector('.pair [data-verdict=violation]');
+    expect(await textOf(page(), '.pair .results pre')).toContain('ConsistentInv ==');
   });
 
   test('leaves what is checked to the reference, which a link to a section opens', async () => {

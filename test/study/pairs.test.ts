@@ -2,11 +2,16 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { grammarFiles } from '../../harness/files.ts';
 import { check } from '../../harness/tla/check.ts';
+import { describeOutcome } from '../../harness/tla/report.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
+import { textbookOf } from '../../scripts/repository.ts';
 import { sourcesOf } from '../../study/collect/sources.ts';
 import { readPair } from '../../study/page/pair-view.ts';
+import { readTextbook } from '../../study/page/textbook-view.ts';
 import { lockData } from '../../study/page/tla-guide.ts';
+import { variantOf } from '../../study/page/variant-view.ts';
+import { modelCheck } from '../../study/player/check-edits.ts';
 import { definitionOf } from '../../study/player/definitions.ts';
 import { patched } from '../../study/player/patches.ts';
 import { createPlayer } from '../../study/player/player.ts';
@@ -19,6 +24,8 @@ test.each(selectedProtocols)(
   async (name) => {
     const model = await locateModel(name);
     const { readme, texts, configs } = sourcesOf(model, model.project);
+    const textbooks = await Promise.all(textbookOf(name).map(locateModel));
+    const mutants = [model, ...textbooks].flatMap((each) => each.mutants);
     const [lesson = ''] = readme.split('\n# Reference');
     expect(lesson).toContain('<!-- pair:');
     for (const rule of lesson.split('\n## ').filter((each) => /^Rule \d/.test(each)))
@@ -28,9 +35,11 @@ test.each(selectedProtocols)(
       expect.soft(pair, comment).toBeDefined();
       const { config, patches = [] } = pair ?? {};
       if (config === undefined) continue;
+      const shown = pair?.variant.flatMap(({ lines }) => lines.filter(({ kind }) => kind !== ''));
+      expect.soft(shown, comment).not.toEqual([]);
       // The tests of the models check that these configurations give what is expected.
       const fails =
-        model.mutants.some(({ spec }) => spec?.config === config) ||
+        mutants.some(({ spec }) => spec?.config === config) ||
         model.configs.some((each) => each.file === config && 'violation' in each.expect);
       expect.soft(fails, comment).toBe(patches.length === 0);
       if (fails) continue;
@@ -41,6 +50,72 @@ test.each(selectedProtocols)(
     }
   },
 );
+
+test.each(selectedProtocols.filter((name) => textbookOf(name).length > 0))(
+  'the lesson of %s shows its textbook version whole, before any other definition',
+  async (name) => {
+    const model = await locateModel(name);
+    const { readme, texts, configs } = sourcesOf(model, model.project);
+    const [comment = ''] = /<!-- (textbook|pair:)[\s\S]*?-->/.exec(readme) ?? [];
+    expect(comment).toMatch(/^<!-- textbook/);
+    const rows = readTextbook(comment, texts, configs) ?? [];
+    expect(rows.length).toBeGreaterThan(2);
+    const lines = rows.flatMap(({ spec, code }) => [...spec, ...code]);
+    for (const file of new Set(lines.map((line) => line.file))) {
+      const shown = lines.filter((line) => line.file === file).map(({ text }) => text);
+      expect(shown.join('\n')).toBe(texts.get(file)?.trimEnd());
+    }
+    expect(lines.some(({ kind }) => kind === 'marked')).toBe(true);
+  },
+);
+
+test('a switch shows the definitions and constants that its configuration replaces', () => {
+  const texts = new Map([
+    ['A.tla', 'Take ==\n  /\\ free\n  /\\ Hold\nGrab ==\n  /\\ Hold\nNever == FALSE'],
+    ['A.cfg', 'CONSTANTS\n  N = 2\n  Crash <- Never'],
+    ['ABroken.cfg', 'CONSTANTS\n  N = 1\n  Crash <- Never\n  Take <- Grab'],
+  ]);
+  const configs = [
+    { name: 'A.cfg', path: 'A.cfg', root: 'A.tla', states: 3 },
+    { name: 'ABroken.cfg', path: 'ABroken.cfg', root: 'A.tla' },
+  ];
+  const signs = { '': ' ', removed: '-', added: '+' };
+  expect(
+    variantOf('ABroken.cfg', texts, configs).map(({ lines }) =>
+      lines.map(({ kind, text }) => signs[kind] + text),
+    ),
+  ).toEqual([
+    ['-Take ==', '-  /\\ free', '+Grab ==', '   /\\ Hold'],
+    ['-N = 2', '+N = 1', '+Take <- Grab'],
+  ]);
+});
+
+test('the marked steps of a liveness counterexample can be repeated', () => {
+  const module = String.raw`---- MODULE Ring ----
+VARIABLE x
+Move(from, to) == x = from /\ x' = to
+Next == Move(0, 1) \/ Move(1, 2) \/ Move(2, 3) \/ Move(3, 1)
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
+Returns == []<>(x = 0)
+====`;
+  const texts: [string, string][] = [
+    ['Ring.tla', module],
+    ['Ring.cfg', 'SPECIFICATION Spec PROPERTY Returns'],
+  ];
+  const configs = [{ name: 'Ring.cfg', path: 'Ring.cfg', root: 'Ring.tla' }];
+  const player = createPlayer({ ...lockData, configs, texts }, async () => ({}));
+  const { recording, words } = modelCheck(player, 'Ring.cfg', () => {});
+  const { timeline, loop = 0 } = recording ?? {};
+  const rows = timeline?.kind === 'sequence' ? timeline.rows : [];
+  const repeated = ['Move(1, 2)', 'Move(2, 3)', 'Move(3, 1)'];
+  expect(rows.filter(({ repeats }) => repeats).map(({ text }) => text)).toEqual(repeated);
+  expect(rows.slice(loop).map(({ text }) => text)).toEqual(repeated);
+  expect(words).toContain('Steps 3 to 5 can repeat');
+  const { specification } = player.spec('Ring.cfg');
+  expect(describeOutcome(specification, check(specification))).toContain(
+    'Move(3, 1): back to state 2',
+  );
+});
 
 describe('a name', () => {
   const texts = new Map([

@@ -86,7 +86,7 @@ export function actionsImplemented(tree: Tree): readonly Finding[] {
     const modules = modulesOf(tree, protocol);
     const textOf = (module: string) => tree.get(modules.get(module) ?? '') ?? '';
     const mapping = [...tree]
-      .filter(([file]) => file.startsWith(`models/${protocol}/`) && file.includes('mapping'))
+      .filter(([file]) => file.startsWith(`models/${protocol}/`) && /mapping|textbook/.test(file))
       .map(([, source]) => source)
       .join('\n');
     return [...modules].flatMap(([module, path]) => {

@@ -1,9 +1,9 @@
 /** Labels a path through the state graph with each step's action and arguments, and with the ALIAS. */
 import { compileProgram } from '../compile/program.ts';
 import { evaluationFailure } from '../diagnostic.ts';
-import { host, setHost, withoutWrites } from '../modules/host.ts';
+import { host, setHost, withHost, withoutWrites } from '../modules/host.ts';
 import type { Specification } from '../specification.ts';
-import { intern, valueOfCode } from '../values/intern.ts';
+import { codeOf, intern, valueOfCode } from '../values/intern.ts';
 import type { Value } from '../values/value.ts';
 
 export interface TraceState {
@@ -54,6 +54,17 @@ export function labelTrace(spec: Specification, rows: readonly Int32Array[]): Tr
     }
     return { action, args };
   }
+}
+
+/** The step from the last state of a lasso back to the first state of its loop. The trace does not name it. */
+export function closingStep(
+  spec: Specification,
+  trace: readonly TraceState[],
+  loop: number,
+): TraceState | undefined {
+  const ends = [trace.at(-1), trace[loop]].flatMap((each) => each ?? []);
+  const rows = ends.map(({ state }) => Int32Array.from(state, codeOf));
+  return withHost({ print: () => undefined }, () => labelTrace(spec, rows))[1];
 }
 
 function aliases(

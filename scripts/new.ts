@@ -14,7 +14,7 @@ import { writeOwned } from './command/owned-path.ts';
 import { codeText } from './new/code-text.ts';
 import { filesToCopy } from './new/copy-protocol.ts';
 import { filesOfLab, labCommands, labFolder, labNames } from './new/lab-files.ts';
-import { codeModelText, modelText } from './new/model-text.ts';
+import { modelText, shortModelText } from './new/model-text.ts';
 import { configText, specText } from './new/spec-text.ts';
 import { stepTest, verifyTest } from './new/test-text.ts';
 import { root, shortPath } from './repository.ts';
@@ -25,18 +25,33 @@ interface NewOptions {
   readonly copy?: boolean;
   /** False for code and a model without a specification. */
   readonly spec?: boolean;
+  /** A model with every kind of check, which is what a bundled protocol always needs. */
+  readonly full?: boolean;
 }
 
 /** Returns the exit code. */
-export function create(name: string, { json, copy, spec = true }: NewOptions): number {
+export function create(
+  name: string,
+  { json, copy, spec = true, full = false }: NewOptions,
+): number {
+  if (full && (copy === true || !spec))
+    throw new CommandError(exitCodes.usage, '--full cannot be combined with --copy or --no-spec');
   if (copy === true && !spec)
     throw new CommandError(exitCodes.usage, '--copy and --no-spec cannot be combined');
   const lab = copy !== true && spec && labNames.includes(name) ? labFolder(name) : undefined;
   const isOurs = !relative(root, process.cwd()).startsWith('..');
   const top = isOurs && spec && !lab ? root : process.cwd();
-  const template = spec ? (isOurs ? filesHere : filesInOneFolder) : filesWithoutSpecification;
+  const template: (name: string, module: string, isFull: boolean) => Files = spec
+    ? isOurs
+      ? filesHere
+      : filesInOneFolder
+    : filesWithoutSpecification;
   const files =
-    copy === true ? filesToCopy(name, top) : lab ? filesOfLab(lab) : template(name, moduleOf(name));
+    copy === true
+      ? filesToCopy(name, top)
+      : lab
+        ? filesOfLab(lab)
+        : template(name, moduleOf(name), full);
   write(top, files);
   const paths = Object.keys(files).map((file) => shortPath(join(top, file)));
   if (json === true) printJson({ verdict: 'ok', exitCode: exitCodes.ok, files: paths });
@@ -71,7 +86,7 @@ function moduleOf(name: string): string {
 
 type Files = Readonly<Record<string, string>>;
 
-function filesInOneFolder(name: string, module: string): Files {
+function filesInOneFolder(name: string, module: string, isFull: boolean): Files {
   const codeImport = `./${name}.ts`;
   const own = [`import { add } from './${name}.ts';`, "import { model } from './model.ts';"];
   const heads = [
@@ -82,9 +97,11 @@ function filesInOneFolder(name: string, module: string): Files {
   ];
   return {
     [`${name}/${module}.tla`]: specText(module),
-    [`${name}/${module}.cfg`]: configText,
+    [`${name}/${module}.cfg`]: isFull ? configText : `\\* EXPECT ok\n${configText}`,
     [`${name}/${name}.ts`]: codeText(name, module, 'lockstep'),
-    [`${name}/model.ts`]: modelText({ name, module, code: `${name}.ts`, codeImport }),
+    [`${name}/model.ts`]: isFull
+      ? modelText({ name, module, code: `${name}.ts`, codeImport })
+      : shortModelText(name, module),
     [`${name}/${name}.test.ts`]: [heads.join('\n'), stepTest, verifyTest(name)].join('\n'),
   };
 }
@@ -92,7 +109,7 @@ function filesInOneFolder(name: string, module: string): Files {
 function filesWithoutSpecification(name: string): Files {
   return {
     [`${name}/${name}.ts`]: codeText(name, undefined, 'lockstep'),
-    [`${name}/model.ts`]: codeModelText(name),
+    [`${name}/model.ts`]: shortModelText(name, undefined),
   };
 }
 

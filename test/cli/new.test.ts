@@ -25,8 +25,25 @@ test('what is written passes, and says how to go on', async () => {
     'lease-keeper.ts',
     'model.ts',
   ]);
+  const verified = await own.run('verify', 'lease-keeper', '--jobs', '1');
+  expect(verified).toMatchObject({ status: 0, stderr: '' });
+  expect(verified.stdout).toMatch(/not checked: refine/);
+  const refined = await own.run('refine', 'lease-keeper');
+  expect([refined.status, refined.stderr]).toEqual([64, expect.stringContaining('scope `refine`')]);
+});
+
+test('the model without a mapping refuses a wrong step, and names its action', async () => {
+  await own.run('new', 'tally');
+  own.change('tally/tally.ts', 'id !== total + 1', 'id > total + 1');
+  own.change('tally/tally.ts', 'total: id }', 'total: total + 1 }');
+  const { status, stdout } = await own.run('replay', 'tally');
+  expect([status, stdout]).toEqual([12, expect.stringMatching(/as Add.*total < asked is false/s)]);
+});
+
+test('the full model passes each check', async () => {
+  await own.create('tally');
   for (const verb of isWhole ? ['check', 'replay', 'refine', 'soak', 'mutants'] : ['mutants']) {
-    expect(await own.run(verb, 'lease-keeper')).toMatchObject({ status: 0, stderr: '' });
+    expect(await own.run(verb, 'tally')).toMatchObject({ status: 0, stderr: '' });
   }
 });
 
@@ -60,6 +77,7 @@ test.runIf(isWhole)('verify --details lists what the new model leaves unchecked'
 test.runIf(isWhole)('linter and compiler have nothing to say to it', async () => {
   const name = 'tally';
   await own.run('new', name);
+  await own.create('full');
   for (const file of ['node_modules', 'biome.json', 'tsconfig.json'])
     symlinkSync(join(root, file), join(own.path, file));
   const tool = (script: string, ...args: string[]) => {
@@ -67,10 +85,10 @@ test.runIf(isWhole)('linter and compiler have nothing to say to it', async () =>
     const run = spawnSync(process.execPath, [file, ...args], { cwd: own.path, encoding: 'utf8' });
     return { status: run.status, said: run.stdout + run.stderr };
   };
-  const linter = ['check', '--vcs-enabled=false', '--error-on-warnings', name];
+  const linter = ['check', '--vcs-enabled=false', '--error-on-warnings', name, 'full'];
   expect(tool('@biomejs/biome/bin/biome', ...linter)).toEqual({
     status: 0,
-    said: expect.stringContaining('Checked 3 files'),
+    said: expect.stringContaining('Checked 6 files'),
   });
   own.write('package.json', { type: 'module' });
   mkdirSync(join(own.path, 'types'));
@@ -82,7 +100,7 @@ test.runIf(isWhole)('linter and compiler have nothing to say to it', async () =>
         'lockstep/model': [join(root, 'harness', 'model-api.ts')],
       },
     },
-    include: [`../${name}`],
+    include: [`../${name}`, '../full'],
   });
   expect(tool('typescript/bin/tsc', '-p', 'types')).toEqual({ status: 0, said: '' });
 });

@@ -14,9 +14,9 @@ export class OwnFolder {
     return lockstep(args, this.path);
   }
 
-  /** Writes a protocol of this name, with changes: in a file, one text for another. */
+  /** Writes a protocol of this name with the full model, and with changes: in a file, one text for another. */
   async create(name: string, ...changes: Change[]) {
-    await this.run('new', name);
+    await this.run('new', name, '--full');
     for (const [file, find, text] of changes) this.change(`${name}/${file}`, find, text);
   }
 

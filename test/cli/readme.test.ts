@@ -1,5 +1,13 @@
 /** The manual agrees with the program: its commands, exit codes, snippets, links, and the README's failing example. */
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -197,7 +205,10 @@ test('what the manual shows of a protocol is in what `lockstep new` writes', asy
   try {
     await own.create('counter');
     await own.run('new', 'tally', '--no-spec');
-    const texts = [join(own.path, 'counter'), join(own.path, 'tally')].flatMap((folder) =>
+    renameSync(join(own.path, 'counter'), join(own.path, 'full'));
+    await own.run('new', 'counter');
+    const folders = ['counter', 'full', 'tally'].map((name) => join(own.path, name));
+    const texts = folders.flatMap((folder) =>
       readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8')),
     );
     const parts = blocks.filter(({ page }) => /your-own-protocol|getting-started/.test(page));

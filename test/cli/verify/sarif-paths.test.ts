@@ -13,7 +13,7 @@ test('each location is text in a file of the repository, if `verify` runs in a s
   const folder = join(repository.path, 'packages/api');
   mkdirSync(join(repository.path, '.git'));
   mkdirSync(folder, { recursive: true });
-  await lockstep(['new', 'counter'], folder);
+  await lockstep(['new', 'counter', '--full'], folder);
   repository.change('packages/api/counter/counter.ts', 'id !== total + 1', 'id > total + 1');
   await lockstep(['verify', 'counter', '--jobs', '1'], folder);
 

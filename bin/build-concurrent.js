@@ -1,10 +1,11 @@
 /**
  * Builds `lockstep/concurrent` as CommonJS, because Jest's `require` cannot load an ES module, and the package
- * `lockstep-concurrent`, which is that entry alone. Both need the compiled files in dist/.
+ * `lockstep-concurrent`, which is that entry and the command `race`. Both need the compiled files in dist/.
  */
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
+import { bundleAddress, onlyUsed } from './bundle.js';
 
 /** `loadTla` is the body of the function that loads the TLA+ engine, which is never bundled. */
 function bundle(root, loadTla, options) {
@@ -28,6 +29,30 @@ function bundle(root, loadTla, options) {
   });
 }
 
+/** The agent of `lockstep race`, which lies beside the command line. */
+export function buildAgent(root, folder) {
+  const entryPoints = { 'race-agent': 'concurrent/race/agent/agent.ts' };
+  return bundle(root, '', { entryPoints, outdir: folder });
+}
+
+/** The command line of the light package. It takes from the harness only what it uses. */
+function buildLightCommand(root, outdir) {
+  return build({
+    absWorkingDir: root,
+    entryPoints: ['scripts/race/light.ts'],
+    outfile: join(outdir, 'bin/lockstep.cjs'),
+    bundle: true,
+    platform: 'node',
+    target: 'node20',
+    metafile: true,
+    banner: {
+      js: "#!/usr/bin/env node\n'use strict';\nconst __address = require('node:url').pathToFileURL(__filename).href;",
+    },
+    ...bundleAddress,
+    plugins: [onlyUsed],
+  });
+}
+
 /** Node's own `require` can load the engine, although it is an ES module. */
 export function buildCommonJs(root) {
   const loadTla = `return realProcess.getBuiltinModule('node:module').createRequire(__filename)('./concurrent/oracles/tla.js');`;
@@ -47,6 +72,9 @@ export async function buildLightPackage(root) {
   const loadTla = `throw new TypeError('A TLA+ specification needs the package lockstep, which has the engine');`;
   rmSync(outdir, { recursive: true, force: true });
   const { metafile } = await bundle(root, loadTla, { outdir, external, metafile: true });
+  const command = await buildLightCommand(root, outdir);
+  await buildAgent(root, join(outdir, 'bin'));
+  const bundled = { ...metafile.inputs, ...Object.values(command.metafile.outputs)[0].inputs };
   copyTypes(join(root, 'dist'), outdir);
   const read = (path) => readFileSync(join(root, path), 'utf8');
   const full = JSON.parse(read('package.json'));
@@ -62,6 +90,7 @@ export async function buildLightPackage(root) {
     name: 'lockstep-concurrent',
     description: 'Finds races and crash bugs in unchanged async code and Node services',
     ...pick(full, shared),
+    bin: { lockstep: 'bin/lockstep.cjs' },
     exports: {
       '.': {
         types: { require: './concurrent.d.cts', default: './concurrent/concurrent.d.ts' },
@@ -77,8 +106,9 @@ export async function buildLightPackage(root) {
     'package.json': `${JSON.stringify(manifest, undefined, 2)}\n`,
     'concurrent.cjs': renamed('out/lockstep-concurrent/concurrent.cjs'),
     'concurrent.md': renamed('docs/concurrent.md'),
+    'race.md': renamed('docs/race.md'),
     'README.md': renamed('docs/services.md'),
-    LICENSE: [read('LICENSE'), ...licences(root, Object.keys(metafile.inputs))].join('\n\n'),
+    LICENSE: [read('LICENSE'), ...licences(root, Object.keys(bundled))].join('\n\n'),
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(outdir, name), text);
 }
@@ -106,7 +136,7 @@ function licences(root, inputs) {
     const texts = readdirSync(join(root, folder)).filter((file) =>
       /^(licen[cs]e|notice)/i.test(file),
     );
-    return [`concurrent.cjs includes ${name} ${version} (${license}).`, ...texts.map(read)].join(
+    return [`This package includes ${name} ${version} (${license}).`, ...texts.map(read)].join(
       '\n\n',
     );
   });

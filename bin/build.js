@@ -16,7 +16,7 @@ import {
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { buildCommonJs, buildLightPackage } from './build-concurrent.js';
+import { buildAgent, buildCommonJs, buildLightPackage } from './build-concurrent.js';
 import { bundle, bundleAddress } from './bundle.js';
 import { studyFiles } from './study.js';
 
@@ -40,6 +40,7 @@ writeFileSync(
 writeFileSync(join(dist, 'model.d.cts'), await typesForRequire('harness/model-api'));
 writeFileSync(join(dist, 'concurrent.d.cts'), await typesForRequire('concurrent/concurrent'));
 await buildCommonJs(root);
+await buildAgent(root, dist);
 await buildLightPackage(root);
 
 // `lockstep/protocols/<name>`. Other folders of impl/, such as the runtime, are no protocols.

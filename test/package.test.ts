@@ -254,6 +254,24 @@ test.runIf(isWhole).each([
   expect(succeed(folder, process.execPath, 'host.cjs')).toContain('port 80');
 });
 
+test.runIf(isWhole).each([
+  ['tarball', 'lockstep/dist'],
+  ['light', 'lockstep-concurrent/bin'],
+])('installed as %s, the package has the command race, and its agent in %s', (way, place) => {
+  const folder = join(home, way);
+  const agent = join(folder, 'node_modules', place, 'race-agent.cjs');
+  const help = succeed(
+    folder,
+    process.execPath,
+    '-r',
+    agent,
+    'node_modules/.bin/lockstep',
+    'help',
+    'race',
+  );
+  expect(help).toContain('--database <url>');
+});
+
 test.runIf(isWhole)('spec.observe works in the package, imported and required', () => {
   const folder = join(home, 'tarball');
   const file = JSON.stringify(join(root, 'test/concurrent/specs/Stock.tla'));

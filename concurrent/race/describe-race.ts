@@ -4,7 +4,7 @@ import { isError } from './oracle.ts';
 import type { Failure } from './pair.ts';
 import type { Place } from './protocol.ts';
 import { redact, redactRow } from './secrets.ts';
-import type { Member } from './write.ts';
+import { type Member, mentions } from './write.ts';
 
 const rowsMax = 10;
 
@@ -45,19 +45,31 @@ export function nameOf([one, other]: readonly [Member, Member]): string {
 const tablesOf = ({ rows }: Pick<Race, 'rows'>): readonly string[] =>
   [...new Set(rows.map(({ table }) => table))].sort();
 
-function adviceFor(rows: readonly RaceRow[], statuses: readonly number[]): string {
-  const lock = 'lock the row that the decision rests on (SELECT ... FOR UPDATE, in a transaction)';
-  const growth = (name: string): number =>
-    rows.reduce((sum, { table, surplus }) => sum + (table === name ? surplus : 0), 0);
-  const grown = tablesOf({ rows }).filter((table) => growth(table) > 0);
+function adviceFor(rows: readonly RaceRow[], { statuses, sent }: Failure, server: string): string {
+  const lock =
+    server === 'MongoDB'
+      ? 'let an atomic update of one document decide (findOneAndUpdate, findOneAndDelete)'
+      : 'lock the row that the decision rests on (SELECT ... FOR UPDATE, in a transaction)';
+  const isInsertedByBoth = (table: string): boolean => {
+    const inserts = sent.filter(({ held }) => {
+      const { text = '' } = held.statement;
+      return /\binsert\b/i.test(text) && mentions(text, table);
+    });
+    return new Set(inserts.map(({ side }) => side)).size > 1;
+  };
+  const doubled = tablesOf({ rows }).filter(isInsertedByBoth);
   if (statuses.some(isError))
-    return 'A request failed, and left some of its writes. A transaction around them usually closes this.';
-  if (grown.length > 0 && rows.every(({ table, surplus }) => surplus > 0 || grown.includes(table)))
-    return `A unique index on ${grown.join(' or ')} usually closes this. If no columns are unique, ${lock}.`;
-  return `A write rests on a read that was out of date. Compute the change in one statement, or ${lock}.`;
+    return 'A request failed, and left some of its writes.\nA transaction around them usually closes this.';
+  if (doubled.length > 0 && rows.every(({ table }) => doubled.includes(table)))
+    return `A unique index on ${doubled.join(' or ')} usually closes this.\nIf no columns are unique, ${lock}.`;
+  return `A write rests on a read that was out of date. Put the check and the change in one statement,\nor ${lock}.`;
 }
 
-export function describeRace(members: readonly [Member, Member], failure: Failure): Race {
+export function describeRace(
+  members: readonly [Member, Member],
+  failure: Failure,
+  server: string,
+): Race {
   const secrets = members.flatMap(({ write }) => write.secrets);
   const rows = [...failure.surplus].map(([line, surplus]): RaceRow => {
     const at = line.indexOf(' {');
@@ -82,7 +94,7 @@ export function describeRace(members: readonly [Member, Member], failure: Failur
       places,
     })),
     rows: rows.slice(0, rowsMax),
-    advice: adviceFor(rows, failure.statuses),
+    advice: adviceFor(rows, failure, server),
     recorded: [...new Set(members.flatMap(({ write }) => write.recorded))],
   };
 }

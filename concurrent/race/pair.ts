@@ -1,4 +1,5 @@
 /** Races two requests from one state of the database, and confirms what it finds. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Tables } from '../oracles/generated.ts';
 import type { Surplus } from '../oracles/serial.ts';
 import { Refusal } from '../services/databases/server.ts';
@@ -75,7 +76,7 @@ export class Pair {
     const odd = new Set<string>();
     let doubt: string | undefined;
     for (const schedule of schedulesFor(lengths, this.#areTwins)) {
-      const { failure, statuses } = await this.#try({ ...plan, schedule });
+      const { failure, statuses, tables } = await this.#try({ ...plan, schedule });
       onRun();
       if (failure === undefined) {
         if (!usual.includes(this.#show(statuses))) odd.add(this.#show(statuses));
@@ -83,6 +84,9 @@ export class Pair {
       }
       const confirmed = await this.#confirm(plan, schedule);
       if (confirmed !== undefined) return { failure: confirmed, oddStatuses: [] };
+      // A time in whole seconds is known to be generated only once serial runs have differed in it.
+      await sleep(1000);
+      if ((await this.#oracle.check(statuses, tables)) === undefined) continue;
       doubt = 'one run left rows that no serial order gives, but it did not repeat';
     }
     await this.#requireSteady();
@@ -115,7 +119,7 @@ export class Pair {
     return { members: this.#members, endsStep, stallMillis: stallMillisMin + 2 * pauseMillis };
   }
 
-  async #try(plan: Plan): Promise<Played & { readonly failure?: Failure }> {
+  async #try(plan: Plan): Promise<Outcome & { readonly failure?: Failure }> {
     const played = await this.#play(plan, false);
     this.runs++;
     const finding = await this.#oracle.check(played.statuses, played.tables);

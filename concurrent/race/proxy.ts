@@ -1,10 +1,14 @@
 /** The proxy between the application and its database. It changes no byte, and holds statements. */
 import { once } from 'node:events';
 import net from 'node:net';
+import { setImmediate as turn } from 'node:timers/promises';
 import { Backlog } from '../services/databases/server.ts';
 import type { Address } from '../services/network.ts';
 import type { Adapter, Statement, Wire } from './databases/adapter.ts';
 import { framesOf } from './frames.ts';
+
+/** The time that a new connection gets to send its first statement. */
+const loginMillis = 300;
 
 /** A statement that has reached the proxy. */
 export interface Held {
@@ -30,6 +34,8 @@ export class Link {
   readonly queue: Held[] = [];
   /** The statement that was forwarded last. */
   last: Held | undefined;
+  readonly opened = performance.now();
+  hasStatements = false;
   readonly #client: net.Socket;
   readonly #server: net.Socket;
   #hasEnded = false;
@@ -84,6 +90,7 @@ export class Link {
   #hold(statement: Statement, owner: string, listener: Listener): void {
     const held: Held = { statement, link: this, owner, isReleased: false };
     this.queue.push(held);
+    this.hasStatements ||= statement.text !== undefined;
     if (statement.text === undefined) this.release(held);
     else listener.onStatement(held);
   }
@@ -151,6 +158,15 @@ export class DatabaseProxy {
     while (!holds() && performance.now() < deadline)
       await this.change(deadline - performance.now());
     return holds();
+  }
+
+  /** Reads what has arrived. A statement of this request may also wait for a new connection. */
+  async awaitLogins(owner: string): Promise<void> {
+    await turn();
+    const since = performance.now() - loginMillis;
+    const isLoggingIn = ({ opened, hasStatements, last }: Link): boolean =>
+      opened > since && !hasStatements && (last?.owner ?? owner) === owner;
+    await this.until(() => ![...this.links].some(isLoggingIn), loginMillis);
   }
 
   close(): void {

@@ -2,7 +2,7 @@
  * Follows the suite's requests. When one has changed rows, its answer is held back, it is raced
  * against itself and against earlier writes, and the rows are put back before the suite goes on.
  */
-import { setImmediate as turn } from 'node:timers/promises';
+
 import { Refusal } from '../services/databases/server.ts';
 import type { Agents } from './agents.ts';
 import { Coverage } from './coverage.ts';
@@ -116,7 +116,7 @@ export class Racer implements CommandMethods {
       await this.#proxy.until(isIdle, deadline - performance.now());
       if (request.before !== undefined) await this.#proxy.until(() => false, quietMillis);
       const effects = await this.#agents.of(id)('settle', id);
-      await turn();
+      await this.#proxy.awaitLogins(id);
       if (statements.length === known) return effects;
       if (performance.now() > deadline) throw new Refusal('it goes on long after its answer');
     }
@@ -231,7 +231,7 @@ export class Racer implements CommandMethods {
       for (const statuses of oddStatuses)
         this.coverage.remark(name, `the rows are right, but no serial order answers ${statuses}`);
       if (failure === undefined) return this.coverage.note(name, doubt ? 'unknown' : 'ok', doubt);
-      const race = describeRace(members, failure);
+      const race = describeRace(members, failure, this.#adapter.name);
       if (this.coverage.addRace(race)) this.#options.onRace(race);
     } catch (error) {
       this.coverage.note(name, 'skipped', stage.stopReason() ?? messageOf(error));

@@ -3,14 +3,14 @@
  * time. After each, the run waits until every request has its next statement ready, waits for a
  * lock, or has ended.
  */
-import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Refusal } from '../services/databases/server.ts';
 import type { Adapter, Statement } from './databases/adapter.ts';
 import { type AgentMethods, agentOf, isRepetition, type Place, type Remote } from './protocol.ts';
 import type { DatabaseProxy, Held, Link } from './proxy.ts';
 import type { Schedule, Side } from './schedules.ts';
 import type { Traffic } from './traffic.ts';
-import type { Member } from './write.ts';
+import type { Member, Write } from './write.ts';
 
 /** A run ends if nothing happens for this long. */
 const silenceMillis = 10_000;
@@ -18,6 +18,8 @@ const silenceMillis = 10_000;
 const lockMillis = 4;
 /** The wait for more statements of a request that is known to go on after its answer. */
 const lateMillis = 40;
+/** A request that is silent for this long needs the statements that came without its label. */
+const adoptionMillis = 1000;
 const statementsMax = 2000;
 
 export interface Stage {
@@ -69,12 +71,16 @@ interface Request {
 }
 
 let count = 0;
+/** The requests that have been seen to need statements without their label. */
+const adopting = new WeakSet<Write>();
 
 export class Run {
   readonly #stage: Stage;
   readonly #plan: Plan;
   readonly #requests: readonly Request[];
   readonly #sent: Sent[] = [];
+  /** The number of statements that others had waiting before this run. */
+  readonly #deferredBefore: number;
   #running: Request;
   #failure: string | undefined;
   #isDraining = false;
@@ -85,6 +91,7 @@ export class Run {
     const flags = { isStarted: false, isStalled: false, isSettled: false };
     this.#stage = stage;
     this.#plan = plan;
+    this.#deferredBefore = stage.traffic.deferred!.length;
     this.#requests = plan.members.map((member, side) => {
       const id = `${agentOf(stage.beside)}.r${++count}`;
       return { id, side: side as Side, member, held: [], ...flags };
@@ -195,7 +202,7 @@ export class Run {
   async #awaitRest(request: Request): Promise<void> {
     if (request.member.write.isLate) await sleep(lateMillis);
     const { outside } = await this.#stage.ask('settle', request.id);
-    await turn();
+    await this.#stage.proxy.awaitLogins(request.id);
     if (outside.length > 0) throw new Refusal(`a repetition would call ${outside.join(', ')}`);
     request.isSettled = request.held.length === 0 && this.#busyLinks(request).length === 0;
   }
@@ -207,14 +214,28 @@ export class Run {
     await this.#settle();
   }
 
+  /** A statement without a label may belong to a background job, whose writes must not be undone. */
   async #change(): Promise<void> {
-    if (!(await this.#stage.proxy.change(silenceMillis)))
+    const { proxy } = this.#stage;
+    const { write } = this.#running.member;
+    if (await proxy.change(adoptionMillis)) return;
+    if (write.isLoose && this.#adoptDeferred()) adopting.add(write);
+    else if (!(await proxy.change(silenceMillis - adoptionMillis)))
       throw new Refusal('a repetition gets no answer within 10 s');
+  }
+
+  #adoptDeferred(): boolean {
+    const deferred = this.#stage.traffic.deferred!;
+    const arrived = deferred.splice(this.#deferredBefore);
+    const adopted = arrived.filter((held) => this.#mayAdopt(held));
+    deferred.push(...arrived.filter((held) => !adopted.includes(held)));
+    for (const held of adopted) this.#take(held);
+    return adopted.length > 0;
   }
 
   /** Lets the requests run to their end, so that none writes after the rows have been put back. */
   async #drain(): Promise<void> {
-    const { proxy, traffic } = this.#stage;
+    const { proxy } = this.#stage;
     const isOver = ({ isStarted, status }: Request): boolean => !isStarted || status !== undefined;
     const isQuiet = (): boolean =>
       this.#busyLinks().length === 0 && (this.#isProcessGone || this.#requests.every(isOver));
@@ -222,7 +243,7 @@ export class Run {
     for (const held of this.#requests.flatMap((one) => one.held.splice(0))) held.link.release(held);
     if (!(await proxy.until(isQuiet, silenceMillis / 2))) {
       // They may wait for a statement that has lost its label.
-      for (const held of traffic.deferred!.filter((one) => this.#mayAdopt(one))) this.#take(held);
+      this.#adoptDeferred();
       await proxy.until(isQuiet, silenceMillis / 2);
     }
     while (await proxy.change(lateMillis)) if (!isQuiet()) break;
@@ -233,7 +254,7 @@ export class Run {
 
   #claim(held: Held): boolean {
     const owner = this.#requests.find(({ id }) => id === held.owner);
-    const isLoose = this.#requests.some(({ member }) => member.write.isLoose);
+    const isLoose = this.#requests.some(({ member }) => adopting.has(member.write));
     if (owner === undefined && !(isLoose && this.#mayAdopt(held))) {
       if (!isRepetition(held.owner)) return false;
       this.#failure = 'it goes on long after its answer';
@@ -242,10 +263,10 @@ export class Run {
     return true;
   }
 
-  #mayAdopt({ owner, isReleased }: Held): boolean {
+  #mayAdopt({ owner }: Held): boolean {
     const { beside, traffic } = this.#stage;
     const isOfProcess = owner === '' || agentOf(owner) === agentOf(beside);
-    return isOfProcess && !isReleased && (owner === beside || !traffic.isOpen(owner));
+    return isOfProcess && (owner === beside || !traffic.isOpen(owner));
   }
 
   #take(held: Held, known?: Request): void {

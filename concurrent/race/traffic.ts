@@ -94,7 +94,7 @@ export class Traffic {
   admitOthers(): void {
     const deferred = this.deferred ?? [];
     this.deferred = undefined;
-    for (const held of deferred) if (!held.isReleased) this.#route(held);
+    for (const held of deferred) this.#route(held);
   }
 
   isElsewhere({ statement: { database } }: Held): boolean {

@@ -60,7 +60,7 @@ export function detailLines(race: ReportedRace): readonly string[] {
       : 'The rows differ from those of every serial order in their times.',
     ...rows.map((row) => rowLine(row, rows)),
     '',
-    race.advice,
+    ...race.advice.split('\n'),
     ...(recorded.length > 0
       ? [`Both requests got the first answer of ${recorded.join(', ')}.`]
       : []),

@@ -48,7 +48,7 @@ function junitText({ verdict, pairs, races, problems }: RaceResult): string {
 /** A race is located at its last write. A finding without a place would invalidate the file. */
 function sarifText({ races }: RaceResult): string {
   const findings = races.map((race) => ({
-    summary: `${summaryOf(race)}. ${race.advice}`,
+    summary: `${summaryOf(race)}. ${race.advice.replace('\n', ' ')}`,
     report: reportOf(race),
     at: race.steps.findLast(({ mayWrite, places }) => mayWrite && places.length > 0)?.places[0] ?? {
       file: join(process.cwd(), 'package.json'),

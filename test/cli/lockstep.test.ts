@@ -73,6 +73,7 @@ test('--help leads with four commands, and then groups all by task, with an exam
     ],
     ['Check a TLA+ specification', 'check', 'check tlc translate repl'],
     ['Check a history', 'judge', 'judge'],
+    ['Test a service', 'race', 'race'],
     ['Run a cluster', 'run', 'run call test-drive'],
     ['Study', 'study', 'study'],
   ]);

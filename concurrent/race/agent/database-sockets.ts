@@ -52,9 +52,11 @@ export function redirectDatabase(settings: Settings): void {
           ? options.path === database.port
           : isAt(database, options) || isAt(proxy, options);
         if (!isDatabase || 'encrypted' in this) return connect.apply(this, args);
-        if (!exempt.has(this)) label(this);
         exempt.add(this);
-        return connect.call(this, { ...options, family: 0, ...target }, callback);
+        connect.call(this, { ...options, family: 0, ...target }, callback);
+        // Only now, because `connect` removes a socket's own `write`.
+        label(this);
+        return this;
       },
   );
   patch(process, 'dlopen', (dlopen) => (...args) => {

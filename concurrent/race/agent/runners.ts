@@ -1,9 +1,9 @@
-/** Gives a test runner one worker, and keeps it from counting a race as part of a test's time. */
+/** Gives a test runner one worker, and hides the races from its timeouts and its mocks. */
 import { realpathSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import Module, { createRequire } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
 import { pausedMillis } from './pause.ts';
-import { patch } from './work.ts';
+import { current, patch } from './work.ts';
 
 /** Each flag is added unless the command line matches its pattern. */
 const flags: readonly (readonly [script: RegExp, given: RegExp, flag: string])[] = [
@@ -28,7 +28,31 @@ function extendMocha(script: string): void {
   );
 }
 
+/** A repetition's calls go into a record that no test can see. */
+function hideCallsFromJest(): void {
+  const known = new WeakSet<object>();
+  patch(Module, '_load', (load) => (name, ...rest) => {
+    const loaded = load.call(Module, name, ...rest);
+    const prototype = name === 'jest-mock' ? loaded.ModuleMocker?.prototype : undefined;
+    if (!prototype?._ensureMockState || !prototype._defaultMockState || known.has(prototype))
+      return loaded;
+    known.add(prototype);
+    patch(
+      prototype,
+      '_ensureMockState',
+      (ensure) =>
+        function (mock) {
+          return current.getStore()?.isRepetition
+            ? this._defaultMockState()
+            : ensure.call(this, mock);
+        },
+    );
+    return loaded;
+  });
+}
+
 export function adjustRunner(): void {
+  if (/jest/.test(process.argv[1] ?? '')) hideCallsFromJest();
   if (!isMainThread) return;
   try {
     const script = realpathSync(process.argv[1]!).replaceAll('\\', '/');

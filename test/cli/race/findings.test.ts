@@ -1,0 +1,70 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
+import { root } from '../../../scripts/repository.ts';
+import { serve } from '../../concurrent/servers.ts';
+import { fixture, newDatabase, outcomesOf, race, resultOf, workingFolder } from './support.ts';
+
+describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
+  serve(startPostgres);
+  const folder = workingFolder();
+  const shop = join(root, 'examples/race/shop-test.js');
+
+  test('prints the race of the guide, and the command that repeats it', async () => {
+    const { code, stdout } = await race(folder, await newDatabase(), shop, '--only', 'POST /users');
+    const guide = readFileSync(join(root, 'docs/race.md'), 'utf8');
+    const shown = /^\[violation\] POST.*?(?=^Repeat it)/ms.exec(guide)![0];
+    expect(stdout.replaceAll(`${root}/`, '')).toContain(shown);
+    expect(stdout).toContain("Repeat it:  npx lockstep race --only 'POST /users' -- ");
+    expect(stdout).not.toContain('POST /orders:');
+    expect(code).toBe(12);
+  });
+
+  test('passes if the races are accepted by name', async () => {
+    const flags = ['--accept', 'POST /users', '--accept', 'POST /orders', '--json'];
+    const ran = await race(folder, await newDatabase(), shop, ...flags);
+    expect(outcomesOf(resultOf(ran))).toEqual({
+      'POST /users': 'accepted',
+      'POST /orders': 'accepted',
+    });
+    expect(ran.code).toBe(0);
+  });
+
+  test('races two routes, reports one cause once, and writes no credential', async () => {
+    const database = await newDatabase();
+    const ran = await race(folder, database, fixture('racy'), '--json', '--database', database);
+    const result = resultOf(ran);
+    const cross = 'POST /invitations/:id/accept + POST /invitations/:id/decline';
+    expect(result.races.map(({ name }) => name)).toEqual(['POST /:id/login', cross]);
+    expect(outcomesOf(result)).toMatchObject({
+      'POST /alias': 'same cause',
+      'POST /invitations/:id/accept': 'ok',
+      'POST /invitations/:id/decline': 'ok',
+    });
+    const [junit, sarif] = ['junit.xml', 'results.sarif'].map((name) =>
+      readFileSync(join(folder, 'out/race', name), 'utf8'),
+    );
+    expect(junit).toMatch(/<testsuites [^>]*failures="2"/);
+    expect(JSON.parse(sarif!).runs[0].results[0].locations[0].physicalLocation).toMatchObject({
+      artifactLocation: { uri: expect.stringMatching(/racy\.js$/) },
+    });
+    for (const text of [ran.stdout, junit, sarif])
+      expect(text).not.toMatch(/hunt3r|c00kie|r3fresh|p4thS3cret|qu3ry|passw0rd/);
+  });
+
+  test('finds a race behind an engine that opens its own sockets', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('native'), '--json');
+    expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /add': 'violation' });
+  });
+
+  test('passes correct routes, and remarks on a status that no serial order gives', async () => {
+    const result = resultOf(await race(folder, await newDatabase(), fixture('correct'), '--json'));
+    expect(result.pairs.map(({ outcome }) => outcome)).toEqual(Array(6).fill('ok'));
+    expect(result.pairs.flatMap(({ name, remarks }) => (remarks.length > 0 ? name : []))).toEqual([
+      'POST /users',
+      'POST /serializable',
+    ]);
+    expect(result).toMatchObject({ verdict: 'ok', exitCode: 0, command: { exitCode: 0 } });
+  });
+});

@@ -1,0 +1,74 @@
+import pg from 'pg';
+import { describe, expect, test } from 'vitest';
+import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
+import { serve } from '../../concurrent/servers.ts';
+import {
+  fixture,
+  newDatabase,
+  node,
+  outcomesOf,
+  query,
+  race,
+  resultOf,
+  workingFolder,
+} from './support.ts';
+
+const folder = workingFolder();
+
+describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
+  serve(startPostgres);
+
+  test('leaves the rows that the suite leaves alone, with those of a background job', async () => {
+    const alone = await node(folder, await newDatabase(), [fixture('rows')]);
+    const raced = await race(folder, await newDatabase(), fixture('rows'), '--json');
+    expect(alone.stdout).toContain('"lost":0');
+    expect(raced.stderr).toBe(alone.stdout);
+    expect(outcomesOf(resultOf(raced))).toEqual({ 'POST /join': 'ok' });
+  });
+
+  test('puts the rows and sequences back at Ctrl-C', async () => {
+    const database = await newDatabase();
+    const { code } = await race(folder, database, fixture('interrupted'));
+    await query(database, 'insert into notes default values');
+    expect(await query(database, 'select id from notes')).toEqual([{ id: 1 }, { id: 2 }]);
+    expect(code).toBe(130);
+  });
+
+  test('never calls an outside service again', async () => {
+    const result = resultOf(await race(folder, await newDatabase(), fixture('outside'), '--json'));
+    expect(result.command.exitCode).toBe(0);
+    expect(result.pairs).toMatchObject([
+      { name: 'POST /fetch', outcome: 'ok' },
+      { name: 'POST /http', outcome: 'ok' },
+      { name: 'POST /mail', outcome: 'skipped', reason: expect.stringMatching(/^it calls 127/) },
+      { name: 'POST /again', outcome: 'skipped', reason: expect.stringMatching(/would call 127/) },
+    ]);
+  });
+
+  test('is vacuous while another program is connected', async () => {
+    const database = await newDatabase();
+    const other = new pg.Client({ connectionString: database });
+    await other.connect();
+    const ran = await race(folder, database, fixture('interrupted')).finally(() => other.end());
+    expect(ran.stdout).toMatch(/skipped +POST \/notes: another program is connected/);
+    expect(ran.stdout).toContain('[vacuous]');
+  });
+
+  test("does not start the command on a database that looks like somebody's work", async () => {
+    const database = await newDatabase('production');
+    await query(database, 'create table customers as select 1 as id');
+    const { code, stderr } = await race(folder, database, fixture('interrupted'));
+    expect(stderr).toMatch(/looks like somebody's work.*add --disposable/);
+    expect(await query(database, "select from pg_tables where tablename = 'notes'")).toEqual([]);
+    expect(code).toBe(64);
+  });
+});
+
+test.each([
+  ['file:./dev.db', /SQLite/],
+  ['', /Set DATABASE_URL/],
+])('lockstep race refuses the database %j', async (database, message) => {
+  const { code, stderr } = await race(folder, database, fixture('rows'));
+  expect(stderr).toMatch(message);
+  expect(code).toBe(64);
+});

@@ -1,6 +1,7 @@
 /**
- * The disk of a host: a file system in memory, which copies each real file when it is first used. The real disk is never
- * written. Names are durable at once, and contents only after `fsync`.
+ * The disk of a host: a file system in memory, which copies each real name when it is first used,
+ * and a large file when it is first changed. The real disk is never written. Names are durable at
+ * once, and contents only after `fsync`.
  */
 import fs from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,9 +9,8 @@ import { getSystemErrorMap } from 'node:util';
 import { Volume } from 'memfs';
 import type { Life } from '../control/control.ts';
 import { fileError, modeOf } from './file-errors.ts';
+import { type Inode, type Outside, readThrough } from './real-files.ts';
 import { errnoOf } from './system-error.ts';
-
-type Inode = Volume['_core']['inodes'][number];
 
 interface Durable {
   readonly bytes: Buffer;
@@ -34,6 +34,8 @@ const descriptions = getSystemErrorMap();
 const sectorBytes = 512;
 /** The limit on what one run copies from the real disk. Each name counts as a block. */
 const [copiedBytesMax, blockBytes] = [64 << 20, 4096];
+/** Files are copied at once while they fit in this much. */
+const eagerBytesMax = 4 << 20;
 
 /** A mode without the bits of the running host's umask. */
 const masked = (mode: unknown): number => modeOf(mode) & ~process.umask();
@@ -57,11 +59,15 @@ export class Disk {
   readonly #durable = new Map<Inode, Durable>();
   /** The paths that have been looked up on the real disk, and whether each is a folder there. */
   readonly #copied = new Map<string, boolean>();
+  /** The files whose content is still on the real disk. */
+  readonly #unchanged = new Set<Inode>();
   readonly #random: () => number;
+  readonly #outside: Outside;
   #copiedBytes = 0;
   #created: Volume | undefined;
 
-  constructor(random: () => number) {
+  constructor(random: () => number, outside: Outside) {
+    this.#outside = outside;
     this.#random = random;
   }
 
@@ -144,7 +150,7 @@ export class Disk {
       for (const [name, child] of link.children)
         if (child && name !== '.' && name !== '..') links.push(child);
       const inode = link.getNode();
-      if (!inode.isFile()) continue;
+      if (!inode.isFile() || this.#unchanged.has(inode)) continue;
       const written = Buffer.from(inode.getBuffer());
       const left = this.#survivor(written, this.#durable.get(inode));
       if (!left.equals(written)) {
@@ -202,7 +208,7 @@ export class Disk {
   }
 
   #sync(inode: Inode): void {
-    if (!inode.isFile()) return;
+    if (!inode.isFile() || this.#unchanged.has(inode)) return;
     this.#durable.set(inode, { bytes: Buffer.from(inode.getBuffer()), shortest: inode.getSize() });
   }
 
@@ -211,14 +217,30 @@ export class Disk {
     const volume = this.#volume;
     if (!fs.existsSync(path) || volume.existsSync(path)) return false;
     const real = fs.statSync(path);
-    this.#copiedBytes += blockBytes + (real.isFile() ? real.size : 0);
+    const isEager = real.isFile() && this.#copiedBytes + real.size <= eagerBytesMax;
+    this.#copiedBytes += blockBytes + (isEager ? real.size : 0);
     if (this.isFull || !(real.isFile() || real.isDirectory())) return false;
     if (real.isDirectory()) volume.mkdirSync(path, (real.mode & 0o777) | 0o700);
     else {
-      volume.writeFileSync(path, fs.readFileSync(path), { mode: real.mode & 0o777 });
-      this.#sync(volume._core.inodes[Number(volume.statSync(path).ino)]!);
+      volume.writeFileSync(path, isEager ? fs.readFileSync(path) : '', { mode: real.mode & 0o777 });
+      const inode = volume._core.inodes[Number(volume.statSync(path).ino)]!;
+      if (isEager) this.#sync(inode);
+      else this.#copyOnWrite(inode, path, real.size);
     }
     volume.utimesSync(path, real.atimeMs / 1000, real.mtimeMs / 1000);
     return real.isDirectory();
+  }
+
+  #copyOnWrite(inode: Inode, path: string, size: number): void {
+    const admit = (): void => {
+      this.#copiedBytes += size;
+      if (this.isFull) throw new RangeError(`${path} is too large to be changed in memory`);
+    };
+    const onCopy = (): void => {
+      this.#unchanged.delete(inode);
+      this.#sync(inode);
+    };
+    this.#unchanged.add(inode);
+    readThrough(inode, { path, size, outside: this.#outside, admit, onCopy });
   }
 }

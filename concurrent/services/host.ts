@@ -95,7 +95,9 @@ export class HostProcesses<T> {
       };
     return new Promise((resolve, reject) => {
       const onCrash = (): void =>
-        between(() => reject(this.#error(process.exit ? 'exited' : 'crashed')));
+        between(() =>
+          reject(this.#error(process.exit ? `exited: ${process.exit.error.message}` : 'crashed')),
+        );
       process.onCrash.add(onCrash);
       const release = this.isStarting ? undefined : process.hold();
       process.noteActivity();

@@ -1,4 +1,4 @@
-/** The `process` that a host sees: its own environment, arguments, pid and listeners, signals between hosts, and `exit`. */
+/** The `process` that a host sees: its own environment, arguments, pid and listeners, signals between hosts, and the ways to end. */
 import { closeSync } from 'node:fs';
 import { constants } from 'node:os';
 import type { Control } from '../control/control.ts';
@@ -17,6 +17,8 @@ interface Simulation {
 
 /** Above the pids of Linux, so that no real process is meant. */
 const firstPid = 5_000_000;
+/** What a shell reports for a process that SIGABRT has ended. */
+const abortCode = 134;
 const processEvents = /^(SIG|exit$|beforeExit$|uncaughtException|unhandledRejection$)/;
 const emitterMethods = [
   'on',
@@ -99,7 +101,7 @@ export function endIdleProgram(simulation: Simulation): boolean {
     const enter = world.bind({ call: 0, process: own });
     const end = (): unknown =>
       wasDrained
-        ? exit(simulation, code, `ended with exit code ${code}`)
+        ? exit(simulation, code, { how: `ended with exit code ${code}` })
         : emit(own, 'beforeExit', code);
     control.inTurn(() => enter(end));
     return true;
@@ -107,11 +109,11 @@ export function endIdleProgram(simulation: Simulation): boolean {
   return false;
 }
 
-/** It throws, because nothing else stops the code that follows the call. */
+/** It throws, because nothing else stops the code that follows. An abrupt end has no `exit` event. */
 function exit(
   { world, faults }: Simulation,
   code: unknown,
-  how = `called process.exit(${code})`,
+  { how = `called process.exit(${code})`, isAbrupt = false } = {},
 ): never {
   const own = world.process;
   if (own.exit !== undefined) throw own.exit.error;
@@ -123,7 +125,7 @@ function exit(
   own.exit = { error, isSuccess: Number(code) === 0 };
   world.note(world.origin(), () => `exits with code ${code}`);
   try {
-    emit(own, 'exit', Number(code));
+    if (!isAbrupt) emit(own, 'exit', Number(code));
   } finally {
     faults.onExit(own);
   }
@@ -229,6 +231,14 @@ export function divertProcess(
             code ?? current()!.world.process.properties.exitCode ?? process.exitCode ?? 0,
           )
         : original(),
+    ),
+    ...['abort', 'reallyExit'].map((key) =>
+      around(process, key, (original, _, [given = 0]) => {
+        const simulation = current();
+        if (!simulation) return original();
+        const [code, shown] = key === 'abort' ? [abortCode, ''] : [given, given];
+        return exit(simulation, code, { how: `called process.${key}(${shown})`, isAbrupt: true });
+      }),
     ),
   ];
 }

@@ -70,6 +70,35 @@ test('a host gets the results of the real disk, and leaves that unchanged', asyn
   expect(simulated).toEqual(await observe());
 });
 
+test('a large file is read from the real disk, and copied when it is first changed', async () => {
+  for (const [name, size] of Object.entries({ huge: 3e9, large: 5e6 })) {
+    fs.writeFileSync(at(name), 'real');
+    fs.truncateSync(at(name), size);
+  }
+  const head = (name: string): string => {
+    const bytes = Buffer.alloc(4);
+    const descriptor = fs.openSync(at(name), 'r');
+    fs.readSync(descriptor, bytes, 0, 4, 0);
+    fs.closeSync(descriptor);
+    return `${bytes} ${fs.statSync(at(name)).size}`;
+  };
+  const seen = new Set<string>();
+  const result = await simulate(async (env) => {
+    const host = await env.host('a', () => {
+      fs.renameSync(at('huge'), at('moved'));
+      seen.add(head('moved')).add(`${fs.readFileSync(at('large')).length}`);
+      fs.writeFileSync(at('large'), 'se', { flag: 'r+', flush: true });
+    });
+    host.inject('power loss');
+    await env.host('b', () => seen.add(head('moved')).add(head('large')), { diskOf: host });
+  });
+  expect([result, ...seen]).toEqual(['[ok]', 'real 3000000000', '5000000', 'seal 5000000']);
+  expect(head('large')).toBe('real 5000000');
+  expect(await simulate((env) => env.host('a', () => fs.appendFileSync(at('huge'), 'x')))).toMatch(
+    /^\[unknown] Changing so much real data.*huge/,
+  );
+});
+
 test('new files have the modes of the real disk', () =>
   expectSame(async () => {
     const modes = [await outcome(() => process.umask('9'))];

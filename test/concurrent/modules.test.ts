@@ -245,6 +245,8 @@ test('a top-level await may last for ever, and may fail late', async () => {
 const thrown = 'void setImmediate(() => null.x) ?? 1';
 test.each([
   [serving(thrown), /^\[violation].*TypeError/s],
+  [serving('process.abort()'), /^\[violation].*api called process.abort\(\)/s],
+  [serving('process.reallyExit(3)'), /^\[violation].*api called process.reallyExit\(3\)/s],
   [serving('process.exit(3)'), /^\[violation].*api called process.exit\(3\)/s],
   [
     `process.on('uncaughtException', () => process.exit(1)); ${serving(thrown)}`,

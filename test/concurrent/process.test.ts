@@ -20,6 +20,21 @@ function runScript(...lines: readonly string[]) {
   return spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 120_000 });
 }
 
+test('a host that aborts at its start shows its log, and gets no exit event', () => {
+  const server = join(folder, 'server.cjs');
+  writeFileSync(
+    server,
+    "process.on('exit', () => console.log('exit event')); console.log('no DB_KIND'); process.abort()",
+  );
+  const { signal, stdout } = runScript(
+    `import { checkConcurrent } from '${address('concurrent/concurrent.ts')}'`,
+    `const create = (env) => env.host('api', ${JSON.stringify(server)}).then(() => ({ act() {} }))`,
+    'await checkConcurrent({ create, calls: { act: {} } }).catch(({ message }) => console.log(message))',
+  );
+  expect([signal, stdout]).toEqual([null, expect.stringMatching(/^no DB_KIND.*process.abort/s)]);
+  expect(stdout).not.toContain('exit event');
+});
+
 test('the entry does not import the TLA+ engine statically', () => {
   const { metafile } = buildSync({
     absWorkingDir: root,

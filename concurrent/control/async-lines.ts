@@ -4,15 +4,20 @@
  */
 import { createHook, executionAsyncId } from 'node:async_hooks';
 import type { Control } from './control.ts';
-import { projectLine, sourceLine, stackFrames } from './source-line.ts';
+import { callerOf, projectLine, sourceLine, stackFrames } from './source-line.ts';
 
 const tracesMax = 20_000;
 const waitsMax = 3;
 
+interface Place {
+  readonly where: string | undefined;
+  readonly caller?: string | undefined;
+}
+
 export class AsyncLines {
   readonly #control: Control;
   /** The line that led to each asynchronous resource. */
-  readonly #lines = new Map<number, string | undefined>();
+  readonly #lines = new Map<number, Place | undefined>();
   /** Each `await` and `then` that has not continued. */
   readonly #waits = new Map<number, { readonly call: number; readonly line: string }>();
   readonly #hook = createHook({
@@ -29,8 +34,13 @@ export class AsyncLines {
 
   /** The project's line that led to the running code, or else the line of a package. */
   current(): string | undefined {
+    return this.place().where;
+  }
+
+  /** That line, and the project's line that called it. */
+  place(): Place {
     const frames = this.#control.outside(stackFrames);
-    return this.#lineOf(frames) ?? sourceLine(frames);
+    return this.#lineOf(frames) ?? { where: sourceLine(frames) };
   }
 
   waitsOf(call: number): readonly string[] {
@@ -42,8 +52,10 @@ export class AsyncLines {
     this.#hook.disable();
   }
 
-  #lineOf(frames: readonly string[]): string | undefined {
-    return projectLine(frames) ?? this.#lines.get(executionAsyncId());
+  #lineOf(frames: readonly string[]): Place | undefined {
+    const where = projectLine(frames);
+    if (where === undefined) return this.#lines.get(executionAsyncId());
+    return { where, caller: callerOf(where, frames) };
   }
 
   #add(id: number, isWait: boolean): void {

@@ -6,6 +6,7 @@ import { AsyncResource, createHook } from 'node:async_hooks';
 import { Socket as DatagramSocket } from 'node:dgram';
 import { Socket } from 'node:net';
 import { MessagePort } from 'node:worker_threads';
+import { isInSqlite, sqliteAdvice } from '../services/databases/sqlite.ts';
 import { around } from './globals.ts';
 import { realProcess } from './real-process.ts';
 import { sourceLine, stackFrames } from './source-line.ts';
@@ -31,7 +32,7 @@ export interface EscapeObserver {
 }
 
 export const otherServers =
-  'env.database takes only PostgreSQL and Redis, without TLS. For MySQL, MongoDB and others, connect before the check, and wrap each connection or collection, not a pool, with { real: true }.';
+  'env.database takes PostgreSQL, MySQL, MariaDB, MongoDB and Redis, without TLS. For another server, connect before the check, and wrap each connection, not a pool, with { real: true }.';
 
 /** Resources that finish within the current turn, or that start nothing. */
 const harmless = new Set([
@@ -62,6 +63,8 @@ function describe(type: string, frames: readonly string[]): string {
   const where = sourceLine(frames, true) ?? 'an unknown line';
   if (isHttp2(frames))
     return `HTTP/2, and so gRPC, is not simulated, at ${where}. Use HTTP/1.1, or wrap a stand-in for that client.`;
+  if (frames.some(isInSqlite) || type.startsWith('sqlite3.'))
+    return `SQLite is not simulated, at ${where}. ${sqliteAdvice}`;
   if (type === 'ELDHISTOGRAM')
     return `monitorEventLoopDelay measures real time, at ${where}. Switch it off in the test.`;
   if (type !== 'Timeout' && type !== 'Immediate')

@@ -69,6 +69,13 @@ export function projectLine(frames: readonly string[]): string | undefined {
   return placesOf(running)[0]?.text;
 }
 
+/** The project's line that called or awaits `line`, which may be a wrapper around a driver. */
+export function callerOf(line: string, frames: readonly string[]): string | undefined {
+  const places = placesOf(frames.filter((frame) => !/node_modules|[( ]node:/.test(frame)));
+  const at = places.findIndex(({ text }) => text === line);
+  return places.slice(at + 1).find(({ text }) => text !== line)?.text;
+}
+
 /**
  * The innermost frame that is neither Lockstep's nor Node's: `cache.ts:18`, or `p-limit/index.js:31` in a package. With
  * `withCaller`, a frame in a package is followed by the project's own line that called the package.

@@ -10,6 +10,7 @@ import type { Call, Program } from '../run/events.ts';
 import type { Input, Recording } from '../run/recording.ts';
 import { excerpt } from '../services/world.ts';
 import { Generated, type Item } from './generated.ts';
+import { showRow } from './row-text.ts';
 
 type Order = readonly Operation<Input>[];
 /**
@@ -304,10 +305,16 @@ export class Serial {
 
   #rowDifferences(actual: Observed, serial: Observed): readonly string[] {
     if (actual.tables !== undefined && serial.tables === undefined) return ['the run does not end'];
-    return [...this.#surplus(actual, serial)].map(
-      ([row, count]) =>
-        `${count > 0 ? 'this run' : 'that order'} leaves ${Math.abs(count)} more of ${excerpt(row, 200)}`,
-    );
+    return [...this.#surplus(actual, serial).keys()];
+  }
+
+  #shownDifferences(actual: Observed, serial: Observed): readonly string[] {
+    if (serial.tables === undefined) return this.#rowDifferences(actual, serial);
+    const surplus = [...this.#surplus(actual, serial)];
+    return surplus.slice(0, 10).map(([row, count]) => {
+      const rivals = surplus.filter(([, other]) => other * count < 0).map(([other]) => other);
+      return `${count > 0 ? 'this run' : 'that order'} leaves ${Math.abs(count)} more of ${showRow(row, rivals)}`;
+    });
   }
 
   #explain(actual: Recording, order: Order, serial: Observed): string {
@@ -327,7 +334,7 @@ export class Serial {
     return [
       'No serial order of these calls gives the same results and data. The closest is:',
       ...calls,
-      ...this.#rowDifferences(actual, serial).slice(0, 10),
+      ...this.#shownDifferences(actual, serial),
       ...(this.#fitsButForTimes(actual, order, serial) ? this.#shifts(actual, order, serial) : [])
         .slice(0, 10)
         .map((text) => excerpt(text, 240)),

@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { Control } from '../control/control.ts';
 import { type AnyFunction, around, methodsOf, replace } from '../control/globals.ts';
 import { nodeModule, realProcess } from '../control/real-process.ts';
+import { sqliteAdvice } from './databases/sqlite.ts';
 import type { World } from './world.ts';
 
 /** Returns the world, if the running code belongs to a host. */
@@ -84,7 +85,7 @@ export function guardSqlite(control: Control, inHost: InHost): readonly (() => v
     if (world !== undefined && !isOwn)
       throw world.refuse(
         `node:sqlite ${file === undefined ? 'with a further file, or a statement from before the check,' : `on the real file ${file}`}`,
-        "It was stopped. Let the host open ':memory:', a new file in the temporary folder, or the file with readOnly: true.",
+        `It was stopped. Let the host open ':memory:', a new file in the temporary folder, or the file with readOnly: true. No race inside SQLite is found. ${sqliteAdvice}`,
       );
     if (file) world?.remark('The files of node:sqlite are real, so no fault affects them.');
   };

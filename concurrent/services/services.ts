@@ -10,10 +10,8 @@ import type { Requests, RunParts } from '../run/requests.ts';
 import { Bridge, within } from './databases/bridge.ts';
 import { watchEarlyConnections } from './databases/early-connections.ts';
 import { Ownership } from './databases/ownership.ts';
-import { openPostgres } from './databases/postgres.ts';
-import { openRedis } from './databases/redis.ts';
 import type { Server } from './databases/server.ts';
-import { checkUrlParameters } from './databases/url-parameters.ts';
+import { openServer, unsupportedIn } from './databases/servers.ts';
 import { DatagramFaults } from './datagram-faults.ts';
 import { Disk } from './disk.ts';
 import { divertMethods, ioSubstitute, type Simulation } from './diversions.ts';
@@ -142,7 +140,9 @@ export class Services implements Simulation {
         'env.host takes a name, and then a file or a function that starts the host',
       );
     checkHostOptions(options, (other) => this.#disks.has(other));
-    const disk = this.#disks.get(options.diskOf) ?? new Disk(this.#random);
+    const disk =
+      this.#disks.get(options.diskOf) ??
+      new Disk(this.#random, (body) => this.world.parts.control.outside(body));
     if (options.diskOf !== undefined)
       disk.watcher ??= new FileRaces(this.world, disk, {
         deciding: this.#shared.decidingReads,
@@ -185,16 +185,13 @@ export class Services implements Simulation {
   }
 
   async database(url: string, options: DatabaseOptions): Promise<void> {
-    const [, other] = /^(mysql|mariadb|mongodb|rediss)(?:\+srv)?:/.exec(String(url)) ?? [];
-    if (other !== undefined) throw this.world.refuse(`A database at ${other}://`, otherServers);
+    const unsupported = unsupportedIn(String(url));
+    if (unsupported !== undefined) throw this.world.refuse(...unsupported);
     checkDatabaseOptions(url, options);
     const { control, recording } = this.world.parts;
     const { servers } = this.#shared;
     if (!servers.has(url)) {
-      checkUrlParameters(url);
-      const opened = control.outside(() =>
-        url.startsWith('redis') ? openRedis(url) : openPostgres(url, options.clock === 'real'),
-      );
+      const opened = control.outside(() => openServer(url, options));
       const ownership = new Ownership(opened);
       servers.set(url, { server: opened, ownership });
       control.finishers.push(async () => {
@@ -217,7 +214,7 @@ export class Services implements Simulation {
     recording.hasRealTarget = true;
     recording.stepCost = 8;
     recording.hasDatabase = true;
-    if (options.clock === 'real')
+    if (options.clock === 'real' || server.name === 'mongodb')
       this.world.remark(`${machine.name} has the real clock, so no time passes for it in a run.`);
     await bridge.reset(options.reset, named, (reset) =>
       ownership.guard(reset, options.disposable === true),

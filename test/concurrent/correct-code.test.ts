@@ -97,9 +97,13 @@ test('the static methods of a wrapped class are requests', async () => {
 });
 
 test('what is not supported is unknown, with advice that applies', async () => {
-  expect(await simulate((env) => env.database('mysql://127.0.0.1/x', { reset: '' }))).toMatch(
-    /^\[unknown].*mysql.*wrap each connection/,
-  );
+  for (const [url, advice] of Object.entries({
+    'sqlite:app.db': /^\[unknown] SQLite.*settings can choose PostgreSQL/,
+    './data/app.sqlite': /^\[unknown] SQLite/,
+    'mysql://127.0.0.1:1/x?ssl=true': /^\[unknown] A database with TLS.*without it/,
+    'mongodb://127.0.0.1:1,127.0.0.1:2/x': /^\[unknown] MongoDB on several hosts.*one server/,
+  }))
+    expect(await simulate((env) => env.database(url, { reset: '' }))).toMatch(advice);
   expect(summary(await withApi(async () => once(http2.connect('http://api'), 'connect')))).toMatch(
     /^\[unknown] HTTP\/2/,
   );

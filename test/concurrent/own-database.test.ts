@@ -2,27 +2,17 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import pg from 'pg';
-import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import type { Env } from '../../concurrent/concurrent.ts';
 import { markSequences } from '../../concurrent/services/databases/postgres-tables.ts';
 import { onRealClock, onVirtualClock } from '../../concurrent/services/databases/sql-time.ts';
 import { isInstalled, startPostgres, startRedis } from '../../scripts/dev/bench/databases.ts';
-import { serve, url } from './servers.ts';
+import { serve, url, useEmptyCache } from './servers.ts';
 import { check, simulate } from './support.ts';
 
-beforeEach(() => {
-  const cache = mkdtempSync(join(tmpdir(), 'lockstep-cache-'));
-  vi.stubEnv('XDG_CACHE_HOME', cache);
-  return () => {
-    vi.unstubAllEnvs();
-    rmSync(cache, { recursive: true });
-  };
-});
+useEmptyCache();
 
 /** Another program evaluates the expression, and stays connected for the rest of the test. */
 async function connectOther(expression: string): Promise<void> {

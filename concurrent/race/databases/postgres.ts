@@ -1,9 +1,9 @@
 /** The adapter for PostgreSQL. */
 import type pg from 'pg';
+import { driverModules } from '../../services/databases/drivers.ts';
 import { openPostgres } from '../../services/databases/postgres.ts';
 import { Refusal } from '../../services/databases/server.ts';
 import type { Adapter } from './adapter.ts';
-import { requireDriver } from './driver.ts';
 import { PostgresRows, type PostgresState } from './postgres-rows.ts';
 import { PostgresWire } from './postgres-wire.ts';
 
@@ -17,7 +17,7 @@ const waitingQuery = `select bool_and(cardinality(pg_blocking_pids(id) || pg_saf
 const noSuchDatabase = '3D000';
 
 export function postgresAdapter(url: string): Adapter<PostgresState> {
-  const { Client } = requireDriver<typeof pg>('pg');
+  const { Client }: typeof pg = driverModules('pg', 'PostgreSQL')('pg');
   const newClient = (): pg.Client => new Client({ connectionString: url }).on('error', () => {});
   const { host, port, database = '' } = newClient();
   let connection: Promise<pg.Client> | undefined;

@@ -61,7 +61,7 @@ export class Bridge {
 
   /** The code can connect once this has succeeded. */
   reset(
-    commands: string,
+    commands: Parameters<Server['reset']>[0],
     named: Set<string>,
     guard: (reset: () => Promise<void>) => Promise<void>,
   ): Promise<void> {
@@ -151,11 +151,20 @@ export class Bridge {
     const link: Link = { connection, session, queue: [], state: 'queued' };
     const backlog = new Backlog();
     let hasEnded = false;
+    let last: Origin | undefined;
     const add = (requests: readonly Request[], from: Origin): void => {
       if (hasEnded || !this.#links.has(link)) return;
       const wasEmpty = link.queue.length === 0;
-      for (const request of requests) link.queue.push({ ...request, from });
-      if (wasEmpty) this.#start(link);
+      for (const request of requests) {
+        const { where, caller } = request.isSequel && last?.call === from.call ? last : from;
+        link.queue.push({ ...request, from: { ...from, where, caller } });
+        last = from;
+      }
+      if (!wasEmpty) return;
+      // Only its first command tells that the login to MongoDB is over.
+      if (!connection.isInstant || session.isLoggingIn) return this.#start(link);
+      connection.isInstant = false;
+      this.#world.step(from, () => this.#start(link));
     };
     const finish = (): void => {
       add([{ text: undefined, start: () => session.end() }], connection.origin);
@@ -171,6 +180,8 @@ export class Bridge {
       finish,
       reset: finish,
     };
+    // MySQL's server speaks first.
+    if (session.isBusy) add([{ text: undefined, start() {} }], connection.origin);
   }
 
   #start(link: Link): void {
@@ -230,8 +241,11 @@ export class Bridge {
   }
 
   #note({ queue: [request], state }: Link, outcome: string): void {
-    if (state !== 'queued' && request?.text !== undefined)
-      this.#world.note(request.from, () => request.text + outcome, request);
+    if (state === 'queued' || request?.text === undefined) return;
+    // Many projects send all their statements from one line.
+    const { from } = request;
+    const where = from.caller === undefined ? from.where : `${from.where}, from ${from.caller}`;
+    this.#world.note({ ...from, where }, () => request.text + outcome, request);
   }
 
   #offerCommit(link: Link): void {

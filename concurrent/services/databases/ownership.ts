@@ -20,6 +20,11 @@ import type { Server } from './server.ts';
 const leftoversMax = 100;
 /** A server still lists a connection for a moment after its client has closed it. */
 const closingMillis = 300;
+/** Counting stops here, so that a wrong URL does not scan a large database. */
+export const countedRowsMax = 1_000_000;
+/** The tables in which migration tools list what they have applied. */
+export const migrationLogs =
+  /(^|\.)"?(_*((knex|prisma|drizzle|kysely|schema|mikro_orm|typeorm)_|pg)?migrations?(_lock)?|flyway_schema_history|databasechangelog(lock)?|sequelizemeta)"?$/i;
 
 const testWords = /\b(tests?|testing|testdb|lockstep)\b/i;
 const workWords = /\b(dev|development|prod|production|staging|live)\b/i;

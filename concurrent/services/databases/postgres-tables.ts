@@ -1,7 +1,8 @@
 /** Reads the user's tables of a PostgreSQL database, on Lockstep's own connection. */
 import type { Client } from 'pg';
 import { sequenceMark, type Tables } from '../../oracles/generated.ts';
-import { Refusal } from './server.ts';
+import { countedRowsMax, migrationLogs } from './ownership.ts';
+import { Refusal, realYears } from './server.ts';
 import { schema } from './sql-time.ts';
 
 interface Table {
@@ -12,12 +13,7 @@ interface Table {
 }
 
 const deferLock = "hashtext('lockstep_sequences')";
-/** Counting stops here, so that a wrong URL does not scan a large database. */
-const countedRowsMax = 1_000_000;
 const searchedRowsMax = 10_000;
-/** The tables in which migration tools list what they have applied. */
-const migrationLogs =
-  /(^|\.)"?(_*((knex|prisma|drizzle|kysely|schema|mikro_orm|typeorm)_|pg)?migrations?(_lock)?|flyway_schema_history|databasechangelog(lock)?|sequelizemeta)"?$/i;
 
 /** Without the tables of the system and of extensions. */
 const relationsQuery = (kinds: string): string => `select c.oid::regclass::text as name,
@@ -62,10 +58,9 @@ export async function countRows(admin: Client): Promise<number> {
   return Math.max(own, await countIn(admin, 'm'));
 }
 
-/** Whether a row, or the bound of a partition, has a date of the real year or its neighbours. Dates around the virtual start do not count. */
+/** Whether a row, or the bound of a partition, has a date of the real year or its neighbours. */
 export async function hasRealDates(admin: Client): Promise<boolean> {
-  const year = new Date().getUTCFullYear();
-  const years = `\\m(?!2029-12|2030-01)(${year - 1}|${year}|${year + 1})`;
+  const years = `\\m${realYears()}`;
   const { rows } = await admin.query<Table>(tablesQuery);
   const searches = [
     `select from pg_class where pg_get_expr(relpartbound, oid) ~ '${years}'`,

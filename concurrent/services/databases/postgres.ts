@@ -1,20 +1,15 @@
 /** A real PostgreSQL server. A connection of Lockstep's own resets the data, and asks which statements wait for locks. */
 import type { Client } from 'pg';
-import { nodeRequire } from '../../control/real-process.ts';
+import { driverModules } from './drivers.ts';
 import { PostgresClock } from './postgres-clock.ts';
 import { readMark, writeMark } from './postgres-mark.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
 import { countRows, hasRealDates, markSequences, readTables } from './postgres-tables.ts';
 import type { RunContext, Server, Session } from './server.ts';
 
-/** `pg` is an optional peer dependency. */
 function clientFor(url: string): Client {
-  try {
-    nodeRequire.resolve('pg');
-  } catch {
-    throw new Error('env.database needs the package pg for PostgreSQL: npm install --save-dev pg');
-  }
-  return new (nodeRequire('pg').Client)({ connectionString: url }).on('error', () => {});
+  const driver = driverModules('pg', 'PostgreSQL')('pg');
+  return new driver.Client({ connectionString: url }).on('error', () => {});
 }
 
 /** Whether each waiter leads to a session of the run that is idle. The server itself ends a cycle, as a deadlock. */
@@ -121,7 +116,7 @@ export function openPostgres(url: string, hasRealClock: boolean): Server {
       sessions.length = 0;
       await ready;
       await unmark();
-      await clock.reset(commands, run.clock);
+      await clock.reset(String(commands), run.clock);
     },
     connect() {
       sessions.push(new PostgresSession(address, settings, run));

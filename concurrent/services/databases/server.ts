@@ -1,6 +1,7 @@
-/** What the bridge needs from a real database server, and the real connection that both protocols build on. */
+/** What the bridge needs from a real database server, and the real connection that all protocols build on. */
 import net from 'node:net';
 import { show } from '../../data.ts';
+import type { DatabaseOptions } from '../../options.ts';
 import type { Tables } from '../../oracles/generated.ts';
 import type { Address } from '../network.ts';
 
@@ -8,6 +9,8 @@ import type { Address } from '../network.ts';
 export interface Request {
   /** Its row in the report. A handshake has none. */
   readonly text: string | undefined;
+  /** The driver sends it for the same line of code as the request before. */
+  readonly isSequel?: boolean;
   /** Sends it to the server. */
   start(): void | Promise<void>;
 }
@@ -37,6 +40,21 @@ export interface RunContext {
 /** A request that is not forwarded. The verdict is `unknown`, with this message. */
 export class Refusal extends Error {}
 
+export const notSupported = (what: string): Refusal =>
+  new Refusal(`the connection uses ${what}, which is not supported. Switch that off in the test.`);
+
+/** The most rows that are read at once, to compare them or to put them back. */
+export const savedRowsMax = 100_000;
+
+export const tooManyRows = (): Refusal =>
+  new Refusal(`the database has more than ${savedRowsMax} rows, which are too many to save.`);
+
+/** A pattern for the real year and its neighbours. Dates around the virtual start do not count. */
+export function realYears(): string {
+  const year = new Date().getUTCFullYear();
+  return `(?!2029-12|2030-01)(${year - 1}|${year}|${year + 1})`;
+}
+
 export function requireNamed(named: ReadonlySet<string>, database: string): void {
   if (named.has(database)) return;
   const used = database === '*' ? 'all databases' : `database ${show(database)}`;
@@ -48,7 +66,7 @@ export function requireNamed(named: ReadonlySet<string>, database: string): void
 
 interface Usage {
   readonly size: number;
-  readonly unit: 'row' | 'key';
+  readonly unit: 'row' | 'key' | 'document';
   /** Those of the database's connections, including Lockstep's. */
   readonly clientPorts: readonly number[];
   /** Tells this database from another one at the same address, as behind a tunnel. */
@@ -69,7 +87,7 @@ export interface Server {
   /** Why a blocked request may yet be answered in real time, if it may. */
   readonly realTimeout?: string | undefined;
   /** Begins a run, with the test's commands that clean the data. */
-  reset(commands: string, run: RunContext): Promise<void>;
+  reset(commands: DatabaseOptions['reset'], run: RunContext): Promise<void>;
   connect(): Session;
   /** All committed data. */
   tables(): Promise<Tables>;

@@ -1,6 +1,12 @@
-/** Starts a PostgreSQL or Redis server in a temporary folder, for the benchmark and the tests of `env.database`. */
+/** Starts a database server in a temporary folder, for the benchmark and the tests of `env.database`. */
 
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { connect } from 'node:net';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { system as postgres } from '../../../examples/systems/postgres.ts';
 import { system as redis } from '../../../examples/systems/redis.ts';
 import type { System } from '../../../harness/system.ts';
@@ -17,6 +23,28 @@ export function isInstalled(program: string): boolean {
   const look = `command -v ${program} || ls /usr/lib/postgresql/*/bin/${program}`;
   return process.platform === 'linux' && spawnSync('sh', ['-c', look]).status === 0;
 }
+
+/** Debian keeps mariadbd outside a user's PATH, and .ci/run installs mongod into the cache folder. */
+const serverFolders = [
+  ...(process.env.PATH ?? '').split(':'),
+  '/usr/sbin',
+  join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'lockstep/mongodb/bin'),
+];
+
+export function findServer(program: 'mariadbd' | 'mongod'): string | undefined {
+  if (process.platform !== 'linux') return undefined;
+  return serverFolders.map((folder) => join(folder, program)).find(existsSync);
+}
+
+/** A server of one node, which is ready when it accepts a connection. */
+const single: System = {
+  nodes: ['n1'],
+  async connect(node, site) {
+    const socket = connect(site.port(node), '127.0.0.1');
+    await once(socket, 'connect');
+    return { invoke() {}, close: () => socket.destroy() };
+  },
+};
 
 async function start(system: System, urlOf: (port: number) => string): Promise<Database> {
   const logs = temporaryFolder('database');
@@ -38,4 +66,61 @@ export function startRedis(): Promise<Database> {
     ready: (site) => spawnSync('redis-cli', ['-p', `${site.port('r1')}`, 'ping']).status === 0,
   };
   return start(system, (port) => `redis://127.0.0.1:${port}`);
+}
+
+/** The URL's user is `root`, without a password. */
+export function startMariadb(): Promise<Database> {
+  const settings = (folder: string): readonly string[] => [
+    '--no-defaults',
+    `--datadir=${folder}/data`,
+    '--innodb-log-file-size=4M',
+    '--innodb-flush-log-at-trx-commit=0',
+    '--debug-no-sync',
+  ];
+  const system: System = {
+    ...single,
+    refusesRoot: true,
+    prepare: (node, site) =>
+      site.run(node, [
+        'mariadb-install-db',
+        ...settings(site.folder(node)),
+        '--auth-root-authentication-method=normal',
+        '--skip-test-db',
+      ]),
+    start: (node, site) => [
+      findServer('mariadbd')!,
+      ...settings(site.folder(node)),
+      `--socket=${site.folder(node)}/socket`,
+      `--port=${site.port(node)}`,
+      '--bind-address=127.0.0.1',
+    ],
+  };
+  return start(system, (port) => `mysql://root@127.0.0.1:${port}/mysql`);
+}
+
+/** A replica set of one member, because transactions need one. */
+export function startMongo(): Promise<Database> {
+  const system: System = {
+    ...single,
+    start: (node, site) => [
+      findServer('mongod')!,
+      ...['--dbpath', site.folder(node), '--port', site.port(node), '--bind_ip', '127.0.0.1'],
+      ...['--replSet', 'tests', '--nounixsocket', '--wiredTigerCacheSizeGB', '0.25'],
+    ],
+    async setup(site) {
+      const host = `127.0.0.1:${site.port('n1')}`;
+      const { MongoClient } = await import('mongodb');
+      const client = await MongoClient.connect(`mongodb://${host}`, { directConnection: true });
+      const admin = client.db('admin');
+      const set = {
+        _id: 'tests',
+        members: [{ _id: 0, host }],
+        writeConcernMajorityJournalDefault: false,
+      };
+      await admin.command({ replSetInitiate: set });
+      while (!(await admin.command({ hello: 1 })).isWritablePrimary) await sleep(20);
+      await client.close();
+    },
+  };
+  return start(system, (port) => `mongodb://127.0.0.1:${port}/lockstep`);
 }

@@ -1,0 +1,163 @@
+/**
+ * Reads the server's answer to one MySQL command, packet by packet. No packet says that it is the
+ * last, so each kind of answer has a generator, which returns at its end.
+ */
+import {
+  binaryValue,
+  capabilities,
+  Fields,
+  isSet,
+  payloadMax,
+  shownValue,
+} from './mysql-packets.ts';
+
+export type Reading = Generator<void, void, Buffer>;
+
+/** What both sides have agreed on, and what the server has said since. */
+export interface State {
+  flags: number;
+  extended: number;
+  status: number;
+  isLoggedIn: boolean;
+}
+
+export interface Prepared {
+  readonly sql: string;
+  id?: number;
+  /** It has not been executed yet. */
+  isNew: boolean;
+  parameters: number;
+  /** The types of the parameters and of the columns, which are sent only if they change. */
+  parameterTypes: readonly number[];
+  columnTypes: readonly number[];
+}
+
+export interface Answer {
+  error?: { readonly code: number; readonly message: string };
+  /** The rows that were returned or changed, if the statement has any. */
+  count?: number;
+  /** The first of the returned rows, for the report. */
+  readonly rows: string[];
+}
+
+const [ok, moreData, localFile, eof, error] = [0, 1, 0xfb, 0xfe, 0xff];
+const [moreResults, cursorExists] = [8, 0x40];
+/** MariaDB's capability to leave out the columns of a prepared statement. */
+const cachedColumns = 16;
+const [progressCode, fastLogin] = [0xff_ff, 3];
+const shownRowsMax = 8;
+const changesRows = /^\s*(insert|replace|update|delete|load|with)\b/i;
+
+export class AnswerReader {
+  readonly answer: Answer = { rows: [] };
+  readonly #state: State;
+
+  constructor(state: State) {
+    this.#state = state;
+  }
+
+  /** It also ends where the server asks the client for more. */
+  *login(): Reading {
+    let packet = yield;
+    if (packet[0] === moreData && packet.length === 2 && packet[1] === fastLogin) packet = yield;
+    this.#state.isLoggedIn = packet[0] === ok;
+    this.#noteEnd(packet);
+  }
+
+  *single(): Reading {
+    this.#noteEnd(yield* this.#next());
+  }
+
+  *preparation(statement: Prepared): Reading {
+    const packet = yield;
+    if (packet[0] !== ok) return this.#noteEnd(packet);
+    const fields = new Fields(packet, 1);
+    statement.id = fields.integer(4);
+    const columns = fields.integer(2);
+    statement.parameters = fields.integer(2);
+    yield* this.#columns(statement.parameters);
+    if (statement.parameters > 0 && this.#hasEof) yield;
+    statement.columnTypes = yield* this.#columns(columns);
+    if (columns > 0 && this.#hasEof) yield;
+  }
+
+  /** The results of a query, or of a prepared statement. */
+  *results(sql: string, statement?: Prepared): Reading {
+    do {
+      const packet = yield* this.#next();
+      if (packet[0] === localFile) return;
+      if (packet[0] === ok && changesRows.test(sql))
+        this.answer.count = new Fields(packet, 1).count();
+      if (packet[0] === ok || packet[0] === error) this.#noteEnd(packet);
+      else yield* this.#resultSet(new Fields(packet), statement);
+    } while (this.answer.error === undefined && this.#state.status & moreResults);
+  }
+
+  /** `types` are those of the columns, if the rows are binary. */
+  *rows(types?: readonly number[]): Reading {
+    const { answer } = this;
+    for (answer.count = 0; ; answer.count++) {
+      const packet = yield* this.#next();
+      if (packet[0] === error || (packet[0] === eof && packet.length < payloadMax))
+        return this.#noteEnd(packet);
+      if (answer.rows.length < shownRowsMax) answer.rows.push(valuesOf(packet, types).join(', '));
+    }
+  }
+
+  get #hasEof(): boolean {
+    return (this.#state.flags & capabilities.noEof) === 0;
+  }
+
+  *#resultSet(header: Fields, statement: Prepared | undefined): Reading {
+    const count = header.count();
+    if (!(this.#state.extended & cachedColumns) || header.isAtEnd || header.integer(1) !== 0) {
+      const types = yield* this.#columns(count);
+      if (statement !== undefined) statement.columnTypes = types;
+    }
+    if (this.#hasEof) this.#noteEnd(yield* this.#next());
+    if (!this.#hasEof || !(this.#state.status & cursorExists))
+      yield* this.rows(statement?.columnTypes);
+  }
+
+  /** The type and the flags are at a fixed distance from the end of a definition. */
+  *#columns(count: number): Generator<void, readonly number[], Buffer> {
+    const types: number[] = [];
+    while (types.length < count) {
+      const [type = 0, flags = 0] = (yield* this.#next()).subarray(-6);
+      types.push(type | (flags & 0x20 ? 0x8000 : 0));
+    }
+    return types;
+  }
+
+  /** Skips MariaDB's progress reports. */
+  *#next(): Generator<void, Buffer, Buffer> {
+    for (;;) {
+      const packet = yield;
+      if (packet[0] !== error || new Fields(packet, 1).integer(2) !== progressCode) return packet;
+    }
+  }
+
+  #noteEnd(packet: Buffer): void {
+    const fields = new Fields(packet, 1);
+    if (packet[0] === error) {
+      const code = fields.integer(2);
+      this.answer.error = { code, message: String(fields.bytes()).replace(/^#.{5}/, '') };
+    } else if (packet[0] === ok || (packet[0] === eof && this.#state.isLoggedIn)) {
+      // An EOF has the number of warnings here, and an OK the changed rows and the last id.
+      if (packet[0] === eof && this.#hasEof) fields.integer(2);
+      else for (let left = 2; left > 0; left--) fields.count();
+      this.#state.status = fields.integer(2);
+    }
+  }
+}
+
+function valuesOf(row: Buffer, types: readonly number[] | undefined): readonly string[] {
+  const fields = new Fields(row, types ? 1 : 0);
+  if (types !== undefined) {
+    const nulls = fields.bytes((types.length + 9) >> 3);
+    return types.map((type, at) => (isSet(nulls, at + 2) ? 'null' : binaryValue(fields, type)));
+  }
+  const values: string[] = [];
+  while (!fields.isAtEnd) values.push(shownValue(fields.counted()));
+  return values;
+}

@@ -1,0 +1,101 @@
+/** Reads MySQL's SQL as tokens, to describe a statement and to find the databases that it names. */
+import { shortened } from './sql-text.ts';
+
+export interface Token {
+  readonly text: string;
+  readonly kind: 'word' | 'quoted name' | 'value' | 'symbol';
+  /** A name without its quotes, or else the text. */
+  readonly name: string;
+  readonly followsSpace: boolean;
+}
+
+/** Space or a comment, a quote, a number, a word, or one character. The server runs `/*!` comments. */
+const lexeme =
+  /(\s+|(?:#|--(?=\s|$))[^\n]*|\/\*M?!\d*|\*\/(?!\*)|\/\*.*?(?:\*\/|$))|(['"`])|((?:0x[\da-f]+|\d+(?:\.\d+)?(?:e[+-]?\d+)?)(?![\w$]))|([\w$\x80-\uffff]+)|./isy;
+
+function closing(sql: string, quote: string, from: number): number {
+  for (let at = from; at < sql.length; at++) {
+    if (sql[at] === quote && sql[at + 1] !== quote) return at + 1;
+    if (sql[at] === quote || (sql[at] === '\\' && quote !== '`')) at++;
+  }
+  return sql.length;
+}
+
+export function tokensOf(sql: string): readonly Token[] {
+  const tokens: Token[] = [];
+  let followsSpace = false;
+  for (let start = 0, end = 0; start < sql.length; start = end) {
+    lexeme.lastIndex = start;
+    const [, space, quote, number, word] = lexeme.exec(sql)!;
+    end = quote ? closing(sql, quote, lexeme.lastIndex) : lexeme.lastIndex;
+    const text = sql.slice(start, end);
+    const kind =
+      quote === '`' ? 'quoted name' : quote || number ? 'value' : word ? 'word' : 'symbol';
+    // With ANSI_QUOTES, double quotes enclose a name.
+    const name = quote && quote !== "'" ? text.slice(1, -1).replaceAll(quote + quote, quote) : text;
+    if (!space) tokens.push({ text, kind, name, followsSpace });
+    followsSpace = space !== undefined;
+  }
+  return tokens;
+}
+
+function lineOf(sql: string, show: (token: Token) => string): string {
+  return tokensOf(sql)
+    .map(
+      (one) =>
+        (one.followsSpace ? ' ' : '') +
+        (one.kind === 'value' || one.text === '?' ? show(one) : one.name),
+    )
+    .join('')
+    .trim();
+}
+
+/** A statement for the report. `values` are those of its parameters. */
+export function described(sql: string, values: readonly string[] = []): string {
+  let next = 0;
+  return shortened(lineOf(sql, ({ text }) => (text === '?' ? (values[next++] ?? text) : text)));
+}
+
+/** The whole statement on one line, with `?` for each value. */
+export const withoutValues = (sql: string): string => lineOf(sql, () => '?');
+
+/** The tokens as words in lower case. A quoted name or a value is no keyword, so it becomes `_`. */
+const wordsOf = (tokens: readonly Token[]): readonly string[] =>
+  tokens.map(({ kind, text }) => (/word|symbol/.test(kind) ? text.toLowerCase() : '_'));
+
+export const keywordsOf = (sql: string): string => wordsOf(tokensOf(sql)).join(' ');
+
+function usedDatabases(tokens: readonly Token[]): readonly string[] {
+  const words = wordsOf(tokens);
+  return tokens
+    .filter((_, at) => words[at - 1] === 'use' && (at === 1 || words[at - 2] === ';'))
+    .map(({ name }) => name);
+}
+
+/** The database of the last USE. */
+export const usedDatabase = (sql: string): string | undefined =>
+  /\buse\b/i.test(sql) ? usedDatabases(tokensOf(sql)).at(-1) : undefined;
+
+/** The tables of each database of a server, all in lower case. */
+export type Catalogue = ReadonlyMap<string, ReadonlySet<string>>;
+
+const beforeDatabase = /\b(create|replace|drop|alter) (database|schema)( if( not)? exists)?$/;
+const databaseOption = /^(default|character|charset|collate|comment|encryption|read)$/;
+const beforeObject = /^(table|view|exists|to|as|call|procedure|function|trigger|event|sequence)$/;
+
+/** The databases that the SQL names. In `a.b`, `a` may also be an alias, so the catalogue decides. */
+export function namedDatabases(sql: string, catalogue: Catalogue): readonly string[] {
+  const tokens = tokensOf(sql);
+  const words = wordsOf(tokens);
+  const isDatabase = ({ name }: Token, at: number): boolean => {
+    const before = words.slice(Math.max(0, at - 5), at).join(' ');
+    if (beforeDatabase.test(before)) return words[at] !== 'if' && !databaseOption.test(words[at]!);
+    const tables = words[at + 1] === '.' ? catalogue.get(name.toLowerCase()) : undefined;
+    return (
+      tables !== undefined &&
+      (tables.has(tokens[at + 2]?.name.toLowerCase() ?? '') ||
+        beforeObject.test(words[at - 1] ?? ''))
+    );
+  };
+  return [...usedDatabases(tokens), ...tokens.filter(isDatabase).map(({ name }) => name)];
+}

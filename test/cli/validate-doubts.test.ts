@@ -29,7 +29,19 @@ const ok = { verdict: 'ok' };
 const violation = { verdict: 'violation' };
 const term = [at(1, won), at(5, quit)];
 
+test("the message of winston's logstash format is found", async () => {
+  const lines = [won, quit].map((text, n) => ({ '@message': text, '@timestamp': time(n) }));
+  expect(await check({ 'a.log': lines })).toMatchObject({ ...ok, events: 2 });
+});
+
 describe('a line that was not read', () => {
+  test('is given a pattern that fits, if text was appended to its message', async () => {
+    const logs = { 'a.log': [at(1, won), at(5, `${quit} connect ECONNREFUSED`)] };
+    const [, pattern] = /\("(.*)" would\)/.exec((await check(logs)).error ?? '') ?? [];
+    const result = await check(logs, {}, { [String(pattern)]: 'Resign(node)' });
+    expect(result).toMatchObject({ ...ok, events: 2 });
+  });
+
   test.each([
     ['JSON', at(2, `${won} narrowly`)],
     ['logfmt', `time=${time(2)} msg="[raft] ${won}"`],

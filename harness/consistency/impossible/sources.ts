@@ -52,12 +52,23 @@ export function withoutSource<Input, Output>(
         const why = `the operation that ${sources.verb} ${shown}${placeOf(history[failed]!)} is recorded as :fail, which means that it had no effect. A timeout must be recorded as :info`;
         return { ...found, why, others: [failed] };
       }
-      if (source === undefined) return { ...found, why: `no operation ${sources.verb} ${shown}` };
+      if (source === undefined) {
+        const twin = withOtherType(value);
+        const isMistyped = twin !== undefined && origins.has(mapKey(twin));
+        const hint = isMistyped ? `, but one ${sources.verb} ${text(twin)}, of another type` : '';
+        return { ...found, why: `no operation ${sources.verb} ${shown}${hint}` };
+      }
       const why = `no operation had ${participle(sources.verb)} ${shown} by then`;
       return { ...found, why, others: [source] };
     }
   }
   return undefined;
+}
+
+/** A number as a string, or the reverse: many clients write the one and read the other. */
+function withOtherType(value: unknown): string | number | undefined {
+  if (typeof value === 'number') return String(value);
+  return typeof value === 'string' && String(Number(value)) === value ? Number(value) : undefined;
 }
 
 /** The last failed operation that would have been a source of the value. */

@@ -59,7 +59,7 @@ interface Part {
  *
  * @param history `add` and `members` of a set, or `add` and `read` of a counter. Inputs with a `key` are checked key by key.
  * @param options `initial` is a list of elements or a count; `faults` are shown in the explanation.
- * @returns `unknown` if no read began after the last update, or the history has other operations.
+ * @returns `unknown` if no successful read began after the last update, or the history has other operations.
  * @example
  * const { verdict, lost, late } = checkConvergence(history, 'set');
  */
@@ -87,7 +87,7 @@ export function checkConvergence(
     return {
       ...found,
       verdict: 'unknown',
-      reason: 'no read began after the last update had ended',
+      reason: 'no successful read began after the last update had ended',
     };
   });
   const sum = (name: 'acknowledged' | 'lost' | 'late'): number =>

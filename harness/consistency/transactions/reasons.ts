@@ -59,7 +59,11 @@ export function forcedReason(compiled: Compiled, forced: Forced): string {
   const read = `read ${name} from ${second === initial ? 'the initial state' : `T${second}`}`;
   if (chain.length === 2 && chain[0]!.kind === kinds.wr && chain[1]!.kind === kinds.session) {
     const saw = `process ${compiled.transactions[reader]!.process} saw T${first} in T${chain[0]!.to}`;
-    return `${saw}; later, in T${reader}, it missed ${written(compiled, first, key)} and ${read}`;
+    const write = written(compiled, first, key);
+    // A read of another write may be in order: only the whole cycle shows that one read is stale.
+    return second === initial
+      ? `${saw}; later, in T${reader}, it missed ${write} and ${read}`
+      : `${saw}; later, in T${reader}, it ${read}, which must therefore follow ${write}`;
   }
   return `T${reader} ${read} though T${first}, which writes ${name}, ${mustSee(compiled, forced)}`;
 }

@@ -50,7 +50,14 @@ interface Candidate {
   readonly field?: string;
 }
 
-const messageFields: readonly string[] = ['msg', 'message', 'event', '@m', 'fields.message'];
+const messageFields: readonly string[] = [
+  'msg',
+  'message',
+  'event',
+  '@m',
+  'fields.message',
+  '@message',
+];
 const delimitersMax = 24;
 /** zap's console format has tabs between the time, the level, perhaps the logger and the caller, and the message. */
 const zapConsole = /^\S+\t[A-Za-z]+\t/;
@@ -213,7 +220,11 @@ export class Messages {
       const quoted = `"${key}"`;
       return json?.includes(quoted) === true && !JSON.stringify(fields).includes(quoted);
     });
-    return near && `resembles the event ${JSON.stringify(near.key)}, but does not match it`;
+    if (near === undefined) return undefined;
+    // winston, for one, appends the text of an error to the message.
+    const isLonger = message?.startsWith(`${near.key} `) === true;
+    const hint = isLonger ? ` (${JSON.stringify(`${near.key} {rest...}`)} would)` : '';
+    return `resembles the event ${JSON.stringify(near.key)}, but does not match it${hint}`;
   }
 
   /** A damaged record is harmless only if enough of its message is left to rule out every event. */

@@ -125,6 +125,21 @@ const alone = (process: number, time: number, ...value: Accesses) => [
 const nemesis = (f: string) => ({ type: 'info', process: 'nemesis', f });
 
 describe('the explanation of transactions', () => {
+  it('says of no read that it missed an element which it returned', async () => {
+    const history = lines(
+      ...alone(0, 100, ['append', 'a', 1]),
+      ...alone(1, 200, ['r', 'a', [1]]),
+      ...alone(2, 300, ['append', 'a', 2]),
+      ...alone(2, 310, ['append', 'a', 3]),
+      ...alone(2, 320, ['append', 'a', 4]),
+      ...alone(1, 400, ['r', 'a', [1, 2, 3, 4]]),
+      ...alone(1, 500, ['r', 'a', [1]]),
+    );
+    const { stdout } = await judge(history);
+    expect(stdout).toContain('monotonic-reads is violated');
+    expect(stdout).not.toMatch(/missed T\d's append of 1/);
+  });
+
   it('shows both reads of a non-monotonic read, with lines, times, faults and the lost appends', async () => {
     const history = lines(
       ...alone(0, 100, ['append', 'a', 5], ['append', 'b', 6]),

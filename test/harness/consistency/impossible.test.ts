@@ -37,6 +37,12 @@ const release = (owner: string) => ({ type: 'release', owner });
 const cases: readonly [string, AnyObject, History, string][] = [
   ['a value that nobody wrote', register(), [ok('b', [2, 3], read, 12)], 'no operation wrote 12'],
   [
+    'a number that is read as a string',
+    register(),
+    [ok('a', [0, 1], write(4), null), ok('b', [2, 3], read, '4')],
+    'no operation wrote "4", but one wrote 4, of another type',
+  ],
+  [
     'a value that is written later',
     register(),
     [ok('a', [4, 5], write(12), null), ok('b', [2, 3], read, 12)],

@@ -133,3 +133,4 @@ export { variationLines, variationOf, inVariation } from './run/variation.ts';
 export { Investigation, type InvestigationOptions } from './shrink/investigation.ts';
 export { rounded } from './soak/explain.ts';
 export { SoakError } from './soak/soak-error.ts';
+export { requireSpecification } from './checks/prerequisites.ts';

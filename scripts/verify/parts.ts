@@ -5,8 +5,8 @@ import {
   defaultSeed,
   type RecordedRunResult,
   type ReportOptions,
+  requireSpecification,
 } from '../../harness/conformance/api.ts';
-import { requireSpecification } from '../../harness/parts.ts';
 import { loadFor, reportOptionsOf } from '../../harness/project-paths.ts';
 import type { Event } from '../../harness/simulation/api.ts';
 import { recordEvents, recordHistory } from '../../harness/validation/api.ts';

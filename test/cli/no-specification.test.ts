@@ -83,8 +83,8 @@ test('all problems of a model are reported at once', async () => {
   ]);
 });
 
-test('a model with a part of a specification is asked for the rest', async () => {
-  own.change('tally/model.ts', 'protocol, ', "protocol, config: 'Tally.cfg', ");
+test('a model with a part of a specification is asked for its configuration', async () => {
+  own.change('tally/model.ts', 'replay: {', 'configs: [], replay: {');
   const { status, stderr } = await own.run('replay', 'tally');
-  expect([status, stderr]).toEqual([64, expect.stringMatching(/model\.mapping.*model\.refine/s)]);
+  expect([status, stderr]).toEqual([64, expect.stringMatching(/has no model\.replay\.config/)]);
 });

@@ -32,6 +32,13 @@ export const recorded = {
     "MCRaftLeadershipOneWay.cfg": [256, 666, 3],
     "MCSessions.cfg": [426, 2266, 14],
     "MCSnapshotTransfer.cfg": [272, 2841, 10],
+    "MCRaftRefinesTextbook.cfg": [1231, 11440, 39],
+    "MCTextbookRaft.cfg": [625, 8978, 24],
+    "MCRaftRefinesTextbookLarge.cfg": [9184, 100135, 42],
+    "MCTextbookRaftConflict.cfg": [879, 14136, 30],
+    "MCTextbookRaftFigure8.cfg": [353, 4354, 32],
+    "MCTextbookRaftElection.cfg": [171, 1702, 8],
+    "MCTextbookRaftTwoEntries.cfg": [2435, 38778, 26],
   },
   costs: {
     "messagesPerOperation": 27.2,

@@ -1,0 +1,84 @@
+--------------------------- MODULE MCTextbookRaft ---------------------------
+(***************************************************************************)
+(* Bounds for TextbookRaft, and the faulty definitions that the            *)
+(* MCTextbookRaftBroken*.cfg substitute. Every set of messages is a state  *)
+(* of its own, so each configuration allows only some of the runs.         *)
+(***************************************************************************)
+EXTENDS TextbookRaft
+
+CONSTANTS
+  s1, s2, s3,
+  MaxTerm,      \* no later term begins
+  MaxLog,       \* no log is longer
+  Writing,      \* the terms in which clients send commands
+  Copying       \* the terms in which leaders send AppendEntries
+
+Bounded == \A s \in Server : currentTerm[s] <= MaxTerm /\ Len(log[s]) <= MaxLog
+
+Sent == messages' \ messages
+
+\* A configuration switches an action off by substituting one of these.
+Never(s) == FALSE /\ UNCHANGED vars
+Ignore(s, m) == FALSE /\ UNCHANGED vars
+
+(***************************************************************************)
+(* Action constraints.                                                     *)
+(***************************************************************************)
+OnlyInListedTerms ==
+  /\ \A m \in Sent : m.type = "AppendEntries" => m.term \in Copying
+  /\ \A s \in Server :
+       role[s] = "Leader" /\ log'[s] # log[s] => currentTerm[s] \in Writing
+
+\* s1 campaigns in the odd terms, and s2 in the even ones.
+InTurn ==
+  \A m \in Sent :
+    m.type = "RequestVote" => m.source = IF m.term % 2 = 1 THEN s1 ELSE s2
+
+\* s1 and s2 learn each other's terms, but only s3 votes for them and follows.
+ThroughThirdServer ==
+  \A m \in Sent : m.type # "RequestVote" => s3 \in {m.source, m.dest}
+
+OnlyThirdServerVotes ==
+  \A m \in Sent : m.type = "RequestVoteReply" => m.source = s3
+
+CopiesToSecondServer == \A m \in Sent : m.type = "AppendEntries" => m.dest = s2
+
+\* A leader falls silent when a later term begins. Its messages still arrive.
+LatestLeaderSends ==
+  \A m \in Sent :
+    m.type = "AppendEntries" => \A s \in Server : currentTerm[s] <= m.term
+
+\* A message without entries is sent only to announce a commit, or to find out
+\* where the logs agree.
+FewHeartbeats ==
+  \A m \in Sent :
+    m.type = "AppendEntries" /\ m.entries = << >> =>
+      m.prevLogIndex = Len(log[m.source]) /\ m.prevLogIndex > 0
+
+NoRefusedVotes == \A m \in Sent : m.type = "RequestVoteReply" => m.voteGranted
+
+\* The view. Without RejectOldLeader and refused votes, no server reacts to a
+\* message of an earlier term. Nor does it read the variables of another role.
+Relevant ==
+  <<durable, role, progress,
+    {m \in messages : m.term >= currentTerm[m.dest]},
+    [s \in Server |-> CASE role[s] = "Candidate" -> <<votes[s]>>
+                        [] role[s] = "Leader"
+                           -> <<nextIndex[s], matchIndex[s]>>
+                        [] OTHER -> << >>]>>
+
+(***************************************************************************)
+(* Faulty definitions.                                                     *)
+(***************************************************************************)
+Always(s, x) == TRUE
+
+IsLongEnough(s, m) == m.prevLogIndex <= Len(log[s])
+
+\* A follower cuts its log after the entries of every request.
+NeverAllEntries(s, m) == FALSE
+
+RestartForgettingVote(s) ==
+  /\ votedFor' = [votedFor EXCEPT ![s] = None]
+  /\ role' = [role EXCEPT ![s] = "Follower"]
+  /\ UNCHANGED <<currentTerm, log, progress, votes, followers, messages>>
+=============================================================================

@@ -9,6 +9,9 @@ export const recorded = {
     "MCTcpStates.cfg": [19, 2079, 6],
     "MCTcpStream.cfg": [3294, 16115, 24],
     "MCTcpStreamLiveness.cfg": [1852, 13217, 21],
+    "MCTextbookTcp.cfg": [1019, 7336, 27],
+    "MCTextbookTcpWindow.cfg": [271, 2292, 21],
+    "MCTextbookTcpLiveness.cfg": [301, 1800, 19],
   },
   costs: {
     "messagesPerOperation": 71,

@@ -1,0 +1,297 @@
+/**
+ * The core of TCP (RFC 9293), for bytes that flow from one client to one server. Each action of
+ * specs/tcp/TextbookTcp.tla is a function here. It takes a host's state, and returns the next state
+ * with a list of effects, or undefined if the action is not enabled.
+ *
+ * The client's application calls `connect`, `write` and `close`, and the server's calls `read`.
+ */
+import { complete, setTimer, send as transmit } from '../lib/effects.ts';
+import { andThen } from '../lib/steps.ts';
+import type { Effect, Envelope, Program, Protocol, Step } from '../protocol.ts';
+
+export interface Client {
+  readonly clientPhase: 'CLOSED' | 'SYN-SENT' | 'ESTABLISHED' | 'FIN-WAIT';
+  /** Only the properties read this record of all that was written. */
+  readonly written: readonly string[];
+  /** The send buffer. Its first byte has the number `sndUna`, and those before `sndNxt` are sent. */
+  readonly queue: readonly string[];
+  readonly sndUna: number;
+  readonly sndNxt: number;
+  /** The first number for which the server may have no room. */
+  readonly sndLimit: number;
+  readonly peerIsn: number;
+}
+
+export interface Server {
+  readonly serverPhase: 'LISTEN' | 'SYN-RECEIVED' | 'ESTABLISHED';
+  readonly isn: number;
+  readonly rcvNxt: number;
+  /** The receive buffer. */
+  readonly buffer: readonly string[];
+  /** Only the properties read this record of all that was read. */
+  readonly delivered: readonly string[];
+}
+
+type Of<Type, Fields> = Envelope & { readonly type: Type } & Readonly<Fields>;
+type Control = Of<'Syn' | 'Fin' | 'Probe', { seq: number }>;
+type Data = Of<'Data', { seq: number; byte: string }>;
+type Answer = Of<'Ack' | 'Reset', { ack: number }>;
+type SynAck = Of<'SynAck', { seq: number; ack: number; window: number }>;
+type Ack = Of<'Ack', { ack: number; window: number }>;
+export type Segment = Control | Data | Answer | SynAck | Ack;
+
+export type Call =
+  | { readonly type: 'connect' | 'close' | 'read' }
+  | { readonly type: 'write'; readonly byte: string };
+
+type Next<Host> = Step<Host> | undefined;
+
+export const bufferSize = 2;
+const toServer = { source: 'client', dest: 'server' };
+const toClient = { source: 'server', dest: 'client' };
+/** Each host has one timer. Real TCP derives its duration from the round-trip time. */
+const startTimer = setTimer('timeout', 10);
+const done = complete({ type: 'ok', output: null });
+
+// The three-way handshake (section 3.5)
+
+/** The SYN takes the next unused number, so no segment of an earlier connection fits into this one.
+ *  @spec TextbookTcp!Connect */
+export function connect(client: Client): Next<Client> {
+  if (client.clientPhase !== 'CLOSED') return undefined;
+  return {
+    state: { ...client, clientPhase: 'SYN-SENT', sndNxt: client.sndNxt + 1 },
+    effects: [control('Syn', client.sndNxt), startTimer],
+  };
+}
+
+/** The SYN may be an old duplicate, so the server is not established yet.
+ *  @spec TextbookTcp!ReceiveSyn */
+export function receiveSyn(server: Server, { seq }: Control): Next<Server> {
+  if (server.serverPhase !== 'LISTEN') return undefined;
+  const isn = server.isn + 1;
+  const state: Server = { ...server, serverPhase: 'SYN-RECEIVED', isn, rcvNxt: seq + 1 };
+  return { state, effects: [synAck(state), startTimer] };
+}
+
+/** The client's new ISN has come back, so the answer is fresh, and `connect` returns.
+ *  @spec TextbookTcp!ReceiveSynAck */
+export function receiveSynAck(client: Client, { seq, ack, window }: SynAck): Next<Client> {
+  if (client.clientPhase !== 'SYN-SENT' || ack !== client.sndNxt) return undefined;
+  const numbers = { sndUna: client.sndNxt, sndLimit: ack + window, peerIsn: seq };
+  return {
+    state: { ...client, clientPhase: 'ESTABLISHED', ...numbers },
+    effects: [transmit({ type: 'Ack', ...toServer, ack: seq + 1 }), done],
+  };
+}
+
+/** Either the server has missed the third segment, or it has taken an old SYN.
+ *  @spec TextbookTcp!ReceiveOtherSynAck */
+export function receiveOtherSynAck(client: Client, { seq }: SynAck): Next<Client> {
+  const type = seq === client.peerIsn ? 'Ack' : 'Reset';
+  return { state: client, effects: [transmit({ type, ...toServer, ack: seq + 1 })] };
+}
+
+/** Only an answer with the server's new ISN is about this SYN.
+ *  @spec TextbookTcp!EndHandshake */
+export function endHandshake(server: Server, { type, ack }: Answer): Next<Server> {
+  if (server.serverPhase !== 'SYN-RECEIVED') return undefined;
+  if (ack !== server.isn + 1) return undefined;
+  const serverPhase = type === 'Ack' ? 'ESTABLISHED' : 'LISTEN';
+  return { state: { ...server, serverPhase }, effects: [] };
+}
+
+// Sending and receiving (sections 3.4 and 3.8)
+
+/** As with a socket, the call returns at once: the byte is buffered, and has not arrived yet.
+ *  @spec TextbookTcp!Write */
+export function write(client: Client, byte: string): Next<Client> {
+  if (client.clientPhase !== 'ESTABLISHED') return undefined;
+  const state = { ...client, written: [...client.written, byte], queue: [...client.queue, byte] };
+  return { state, effects: [done, startTimer] };
+}
+
+/** Sends the next byte, if there is one and the server has room for it.
+ *  @spec TextbookTcp!Send */
+export function send(client: Client): Next<Client> {
+  const { clientPhase, queue, sndUna, sndNxt, sndLimit } = client;
+  if (clientPhase !== 'ESTABLISHED') return undefined;
+  if (sndNxt >= sndUna + queue.length) return undefined;
+  if (sndNxt >= sndLimit) return undefined;
+  return { state: { ...client, sndNxt: sndNxt + 1 }, effects: [data(client, sndNxt)] };
+}
+
+/** A byte after a gap is dropped, and comes again by retransmission. A duplicate is acknowledged
+ *  again, because the first ACK may have been lost.
+ *  @spec TextbookTcp!ReceiveData */
+export function receiveData(server: Server, { seq, byte }: Data): Next<Server> {
+  if (server.serverPhase !== 'ESTABLISHED') return undefined;
+  if (seq !== server.rcvNxt) return { state: server, effects: [acknowledge(server)] };
+  const state = { ...server, buffer: [...server.buffer, byte], rcvNxt: server.rcvNxt + 1 };
+  return { state, effects: [acknowledge(state)] };
+}
+
+/** The window slides: acknowledged bytes leave the queue, and further ones may be sent.
+ *  @spec TextbookTcp!ReceiveAck */
+export function receiveAck(client: Client, { ack, window }: Ack): Next<Client> {
+  if (client.clientPhase !== 'ESTABLISHED') return undefined;
+  if (ack < client.sndUna) return undefined;
+  const queue = client.queue.slice(ack - client.sndUna);
+  const sndLimit = Math.max(client.sndLimit, ack + window);
+  return { state: { ...client, queue, sndUna: ack, sndLimit }, effects: [] };
+}
+
+/** Returns all buffered bytes, and tells the client that there is room again.
+ *  @spec TextbookTcp!Read */
+export function read(server: Server): Next<Server> {
+  if (server.buffer.length === 0) return undefined;
+  const state = { ...server, delivered: [...server.delivered, ...server.buffer], buffer: [] };
+  const update = server.serverPhase === 'ESTABLISHED' ? [acknowledge(state)] : [];
+  return { state, effects: [...update, complete({ type: 'ok', output: server.buffer.join('') })] };
+}
+
+// Closing (section 3.6)
+
+/** @spec TextbookTcp!Close */
+export function close(client: Client): Next<Client> {
+  if (client.clientPhase !== 'ESTABLISHED' || client.queue.length > 0) return undefined;
+  return {
+    state: { ...client, clientPhase: 'FIN-WAIT', sndNxt: client.sndNxt + 1 },
+    effects: [control('Fin', client.sndNxt), startTimer],
+  };
+}
+
+/** The FIN has a number like a byte, so the FIN of an earlier connection cannot end this one.
+ *  @spec TextbookTcp!ReceiveFin */
+export function receiveFin(server: Server, { seq }: Control): Next<Server> {
+  const endsConnection = server.serverPhase === 'ESTABLISHED' && seq === server.rcvNxt;
+  if (server.serverPhase !== 'LISTEN' && !endsConnection) return undefined;
+  return { state: { ...server, serverPhase: 'LISTEN' }, effects: [acknowledge(server, seq + 1)] };
+}
+
+/** @spec TextbookTcp!ReceiveFinAck */
+export function receiveFinAck(client: Client, { ack }: Ack): Next<Client> {
+  if (client.clientPhase !== 'FIN-WAIT') return undefined;
+  if (ack !== client.sndNxt) return undefined;
+  return { state: { ...client, clientPhase: 'CLOSED' }, effects: [done] };
+}
+
+// Timers (section 3.8)
+
+/** The client cannot tell whether the segment or its ACK was lost, or whether either is only late.
+ *  @spec TextbookTcp!Retransmit */
+export function retransmit(client: Client): Next<Client> {
+  const { clientPhase, sndUna, sndNxt } = client;
+  const again = (segment: Effect): Next<Client> => ({
+    state: client,
+    effects: [segment, startTimer],
+  });
+  if (clientPhase === 'SYN-SENT') return again(control('Syn', sndNxt - 1));
+  if (clientPhase === 'FIN-WAIT') return again(control('Fin', sndNxt - 1));
+  if (clientPhase === 'ESTABLISHED' && sndUna < sndNxt) return again(data(client, sndUna));
+  return undefined;
+}
+
+/** @spec TextbookTcp!RetransmitSynAck */
+export function retransmitSynAck(server: Server): Next<Server> {
+  if (server.serverPhase !== 'SYN-RECEIVED') return undefined;
+  return { state: server, effects: [synAck(server), startTimer] };
+}
+
+/** The zero-window probe. Without it, one lost ACK would leave both hosts waiting for ever.
+ *  @spec TextbookTcp!Probe */
+export function probe(client: Client): Next<Client> {
+  const { clientPhase, queue, sndUna, sndNxt, sndLimit } = client;
+  if (clientPhase !== 'ESTABLISHED' || queue.length === 0) return undefined;
+  if (sndUna < sndLimit) return undefined;
+  return { state: client, effects: [control('Probe', sndNxt), startTimer] };
+}
+
+/** @spec TextbookTcp!ReceiveProbe */
+export function receiveProbe(server: Server): Next<Server> {
+  if (server.serverPhase !== 'ESTABLISHED') return undefined;
+  return { state: server, effects: [acknowledge(server)] };
+}
+
+// When each action is taken. `andThen` adds a further action to a step, if that action is enabled.
+
+const clientProgram: Program<Client, SynAck | Ack, never, Call, never, Effect> = {
+  start: () => ({
+    state: {
+      clientPhase: 'CLOSED',
+      written: [],
+      queue: [],
+      sndUna: 0,
+      sndNxt: 100,
+      sndLimit: 0,
+      peerIsn: 0,
+    },
+    effects: [],
+  }),
+  call(client, call) {
+    if (call.type === 'connect') return connect(client);
+    if (call.type === 'write') return andThen(write(client, call.byte), sendAll);
+    return call.type === 'close' ? close(client) : undefined;
+  },
+  receive(client, segment) {
+    if (segment.type === 'SynAck')
+      return receiveSynAck(client, segment) ?? receiveOtherSynAck(client, segment);
+    return andThen(receiveAck(client, segment), sendAll) ?? receiveFinAck(client, segment);
+  },
+  timeout: (client) => retransmit(client) ?? probe(client),
+};
+
+const serverProgram: Program<Server, Control | Data | Answer, never, Call, never, Effect> = {
+  start: () => ({
+    state: { serverPhase: 'LISTEN', isn: 300, rcvNxt: 0, buffer: [], delivered: [] },
+    effects: [],
+  }),
+  call: (server, call) => (call.type === 'read' ? read(server) : undefined),
+  receive(server, segment) {
+    switch (segment.type) {
+      case 'Syn':
+        return receiveSyn(server, segment);
+      case 'Ack':
+      case 'Reset':
+        return endHandshake(server, segment);
+      case 'Data':
+        return receiveData(server, segment);
+      case 'Fin':
+        return receiveFin(server, segment);
+      case 'Probe':
+        return receiveProbe(server);
+    }
+  },
+  timeout: retransmitSynAck,
+};
+
+export const textbookTcp: Protocol = {
+  name: 'textbook-tcp',
+  nodes: ['client', 'server'],
+  clients: ['client', 'server'],
+  program: (node) => (node === 'client' ? clientProgram : serverProgram),
+};
+
+function sendAll(client: Client): Next<Client> {
+  return andThen(send(client), sendAll);
+}
+
+// Segments
+
+function control(type: Control['type'], seq: number): Effect {
+  return transmit({ type, ...toServer, seq });
+}
+
+function data({ queue, sndUna }: Client, seq: number): Effect {
+  return transmit({ type: 'Data', ...toServer, seq, byte: queue[seq - sndUna] });
+}
+
+function synAck({ isn, rcvNxt, buffer }: Server): Effect {
+  const window = bufferSize - buffer.length;
+  return transmit({ type: 'SynAck', ...toClient, seq: isn, ack: rcvNxt, window });
+}
+
+/** Every ACK advertises the receive window: the room that is left in the buffer. */
+function acknowledge({ rcvNxt, buffer }: Server, ack = rcvNxt): Effect {
+  return transmit({ type: 'Ack', ...toClient, ack, window: bufferSize - buffer.length });
+}

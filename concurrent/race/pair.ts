@@ -159,10 +159,11 @@ export class Pair {
     const { adapter } = this.#stage;
     await adapter.restore(this.#start, marksSequences);
     const played = await new Run(this.#stage, plan).play();
-    if (
-      played.statuses.includes(tooManyRequests) &&
-      plan.members[0]!.write.status !== tooManyRequests
-    )
+    // A limit that rests on rows, such as one order an hour, is put back with them, and may have a race.
+    const isLimited = played.statuses.some(
+      (status, at) => status === tooManyRequests && !played.sent.some(({ side }) => side === at),
+    );
+    if (isLimited && plan.members[0]!.write.status !== tooManyRequests)
       throw new Refusal('a rate limit answers 429. Raise that limit for tests');
     const { tables } = await adapter.save();
     const changes = changesBetween(this.#start.tables, tables);

@@ -50,7 +50,7 @@ function cheapestConfigs(model: Model, { specs }: ProjectPaths): readonly ModelC
     if (file.includes('Textbook') && !model.name.endsWith('/textbook')) return [];
     const { config: asked } = parseConfig(readSource(locateConfig(`${specs}/${file}`)), file);
     const names = [...asked.invariants, ...asked.properties].map(({ name }) => name);
-    return [{ config, names, cost: compilingCost + expected.generated }];
+    return [{ config, names, cost: compilingCost + (expected.generated ?? 0) }];
   });
   const open = new Set(candidates.flatMap(({ names }) => names));
   const worth = ({ names, cost }: Candidate): number =>

@@ -11,6 +11,7 @@ import {
   type Failure,
   failuresOf,
   furtherFailure,
+  hasSpecification,
   type MissingEdge,
   type MutantResult,
   type MutantsResult,
@@ -213,13 +214,13 @@ function limitLines({ limits }: ReplayResult): readonly string[] {
 }
 
 /** The branch and guard counts, and the locations that were never reached. */
-function coverageLines({ coverage, specification }: ReplayResult): readonly string[] {
+function coverageLines({ coverage }: ReplayResult): readonly string[] {
   if (coverage === undefined) return [];
   const { code, spec } = coverage;
   const guards = `spec actions taken ${fraction(spec.taken, spec.actions)}  decisive guards ${fraction(spec.decisive, spec.guards)}`;
   const place = (at: { file: string; line: number }) => `${at.file}:${at.line}`;
   return [
-    `code branches taken ${fraction(code.taken, code.branches)}${specification === false ? '' : `  ${guards}`}`,
+    `code branches taken ${fraction(code.taken, code.branches)}${hasSpecification(spec) ? `  ${guards}` : ''}`,
     ...code.missed.map(({ at, text }) => colors.dim(printable(`not taken: ${place(at)}  ${text}`))),
     ...spec.never.map(({ at, text }) => {
       return colors.dim(printable(`never true: ${place(at)}  ${text.replace(/\s+/g, ' ')}`));

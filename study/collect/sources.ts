@@ -69,8 +69,9 @@ export function withLineFeeds(text: string): string {
 }
 
 function sizeOf({ configs }: Model, name: string): Pick<ConfigData, 'states'> {
-  const { expect, thoroughOnly } = configs.find(({ file }) => file === name) ?? {};
+  const { expect, thoroughOnly, uncounted } = configs.find(({ file }) => file === name) ?? {};
   const isSmall = thoroughOnly !== true && !name.endsWith('Large.cfg');
+  if (isSmall && uncounted) return { states: 0 };
   return isSmall && expect !== undefined && 'distinct' in expect ? { states: expect.distinct } : {};
 }
 

@@ -142,6 +142,6 @@ export interface ConfigData {
   readonly path: string;
   /** The path of its root module. */
   readonly root: string;
-  /** Its distinct states, if the model expects it to pass and it is small. */
+  /** Its distinct states, if the model expects it to pass and it is small; 0 if they are not recorded. */
   readonly states?: number;
 }

@@ -40,6 +40,16 @@ test('the model without a mapping refuses a wrong step, and names its action', a
   expect([status, stdout]).toEqual([12, expect.stringMatching(/as Add.*total < asked is false/s)]);
 });
 
+test.runIf(isWhole)(
+  'a configuration without counts detects mutants, and gives coverage',
+  async () => {
+    await own.run('new', 'tally');
+    const only = ['--automatic', '--only', 'Tally.tla Add: total < asked => TRUE'];
+    expect((await own.run('mutants', 'tally', ...only)).stdout).toMatch(/1 killed/);
+    expect((await own.run('replay', 'tally', '--coverage')).stdout).toContain('actions taken 3/3');
+  },
+);
+
 test('the full model passes each check', async () => {
   await own.create('tally');
   for (const verb of isWhole ? ['check', 'replay', 'refine', 'soak', 'mutants'] : ['mutants']) {

@@ -98,17 +98,20 @@ async function byConfigs(
   texts: Texts,
   { statesMax }: SpecMutantOptions,
 ): Promise<SpecMutantOutcome | undefined> {
-  for (const { file, expect } of configs) {
+  for (const { file, expect, uncounted } of configs) {
     // Twice the expected number of states is enough to know that the count differs.
     const most = 'distinct' in expect ? 2 * expect.distinct + 1_000 : statesMax;
-    const result = withExpectation(await side.check(file, texts, most), expect);
+    const checked = await side.check(file, texts, most);
+    // Without a recorded count, a search that finds no violation shows nothing about the mutant.
+    if (uncounted && checked.verdict !== 'violation' && checked.error === undefined) continue;
+    const result = withExpectation(checked, expect);
     const [difference] = result.differences ?? [];
     if (difference === undefined) continue;
     if (result.exitCode === 150 || result.exitCode === 151)
       return { status: 'stillborn', reason: result.error?.split('\n')[0] ?? 'does not load' };
     const name = file.replace(/\.cfg$/, '');
     const how =
-      'distinct' in expect && result.violated !== undefined
+      'verdict' in expect && result.violated !== undefined
         ? result.violated
         : result.violated === undefined && result.verdict === 'violation'
           ? 'evaluation error'
@@ -121,6 +124,7 @@ async function byConfigs(
 interface Wanted {
   readonly file: string;
   readonly expect: NonNullable<CheckResult['expected']>;
+  readonly uncounted?: boolean;
 }
 
 /** Passing configurations by size, then reachability checks, then the configurations of named mutants. */
@@ -128,7 +132,7 @@ function configsFor({ configs, mutants }: Model, statesMax: number): readonly Wa
   const size = ({ expect }: Wanted): number =>
     'distinct' in expect ? expect.distinct : Number.POSITIVE_INFINITY;
   const small = configs.filter(
-    (config) => size(config) <= statesMax || 'violation' in config.expect,
+    (config) => size(config) <= statesMax || 'violation' in config.expect || config.uncounted,
   );
   const broken = mutants.flatMap(({ spec }) =>
     spec === undefined ? [] : [{ file: spec.config, expect: { violation: spec.killedBy } }],

@@ -13,6 +13,7 @@ import { type Changes, changesBetween, type Member, mentions } from './write.ts'
 const confirmations = 2;
 const stallMillisMin = 100;
 const tooManyRequests = 429;
+const transactionEnd = /^(commit|end|rollback|abort|release|unlock|lock)/i;
 
 export interface Failure extends Played {
   readonly surplus: Surplus;
@@ -70,12 +71,15 @@ export class Pair {
   async race(onRun: () => void): Promise<PairResult> {
     const usual = await this.#serialStatuses();
     const plan = this.#plan();
-    const lengths = [this.#alone[0]!, this.#alone.at(-1)!].map(
-      ({ sent }) => sent.filter(({ held }) => plan.endsStep!(held.statement)).length,
+    const writes = [this.#alone[0]!, this.#alone.at(-1)!].map(({ sent }) =>
+      sent
+        .map(({ held }) => held.statement)
+        .filter(plan.endsStep!)
+        .map(({ text = '', mayWrite }) => mayWrite || transactionEnd.test(text)),
     );
     const odd = new Set<string>();
     let doubt: string | undefined;
-    for (const schedule of schedulesFor(lengths, this.#areTwins)) {
+    for (const schedule of schedulesFor(writes, this.#areTwins)) {
       const { failure, statuses, tables } = await this.#try({ ...plan, schedule });
       onRun();
       if (failure === undefined) {

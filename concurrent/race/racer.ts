@@ -160,8 +160,14 @@ export class Racer implements CommandMethods {
         for (const members of pairs) this.coverage.note(nameOf(members), 'skipped', reason);
         return;
       }
-      await this.#paused(async () => {
-        for (const members of pairs) if (isDue(members)) await this.#race(stage, members);
+      await this.#paused(async (found) => {
+        for (const members of pairs) {
+          const race = isDue(members) ? await this.#race(stage, members) : undefined;
+          if (race === undefined || !this.coverage.addRace(race)) continue;
+          // Printing ends the process if the reader of its output has gone.
+          await this.#putBack(found);
+          this.#options.onRace(race);
+        }
       });
       this.#millisLeft -= performance.now() - began;
     });
@@ -183,7 +189,7 @@ export class Racer implements CommandMethods {
   }
 
   /** Runs the action while nothing else uses the database, and then puts the rows back. */
-  async #paused(action: () => Promise<void>): Promise<void> {
+  async #paused(action: (found: Saved) => Promise<void>): Promise<void> {
     const adapter = this.#adapter;
     let found: Saved | undefined;
     this.#agents.pause(true);
@@ -195,7 +201,7 @@ export class Racer implements CommandMethods {
       const state = await adapter.save();
       await adapter.rehearse(state);
       found = state;
-      await action();
+      await action(state);
     } finally {
       if (found !== undefined) await this.#putBack(found);
       this.traffic.claim = undefined;
@@ -216,7 +222,7 @@ export class Racer implements CommandMethods {
       });
   }
 
-  async #race(stage: Stage, members: Members): Promise<void> {
+  async #race(stage: Stage, members: Members): Promise<Race | undefined> {
     const name = nameOf(members);
     const began = performance.now();
     let pair: Pair | undefined;
@@ -224,17 +230,18 @@ export class Racer implements CommandMethods {
     this.#options.onProgress(name);
     try {
       pair = await this.#pairOf(stage, members);
-      if (pair === undefined) return;
+      if (pair === undefined) return undefined;
       this.#count(this.#keyOf(members), attemptsMax);
       this.#count(name, 1);
       const { failure, doubt, oddStatuses } = await pair.race(() => this.#options.onProgress(name));
       for (const statuses of oddStatuses)
         this.coverage.remark(name, `the rows are right, but no serial order answers ${statuses}`);
-      if (failure === undefined) return this.coverage.note(name, doubt ? 'unknown' : 'ok', doubt);
-      const race = describeRace(members, failure, this.#adapter.name);
-      if (this.coverage.addRace(race)) this.#options.onRace(race);
+      if (failure === undefined) this.coverage.note(name, doubt ? 'unknown' : 'ok', doubt);
+      else this.coverage.account(name);
+      return failure && describeRace(members, failure, this.#adapter.name);
     } catch (error) {
       this.coverage.note(name, 'skipped', stage.stopReason() ?? messageOf(error));
+ return undefined;
     } finally {
       const account = this.coverage.pairs.get(name);
       if (account) account.runs += pair?.runs ?? 0;

@@ -33,5 +33,6 @@ export function secretsOf(
   const fields = [...text.matchAll(/(?<![\w-])([\w-]{1,60})(?:"\s*:\s*"|=)([^"&\s]+)/g)];
   return [...Object.entries(headers), ...fields.map(([, name, value]) => [name!, value] as const)]
     .filter(([name]) => isSecretName(name))
-    .flatMap(([, value]) => String(value).split(/[\s;,=]+/));
+    .flatMap(([, value]) => String(value).split(/[\s;,=]+/))
+ .concat(url.replace(/\?.*/s, '').split('/').filter(isValue));
 }

@@ -46,8 +46,10 @@ const schemaQuery = `select t.*, (select string_agg(quote_ident(attname), ', ' o
   select tgrelid::regclass::text as name, format('alter table only %s disable trigger %I', tgrelid::regclass, tgname) as disable,
     format('alter table only %s enable %s trigger %I', tgrelid::regclass, case tgenabled when 'A' then 'always' end, tgname) as enable
   from pg_trigger where (not tgisinternal or tgconstraint = 0) and tgenabled in ('O', 'A');
-  select format('%I.%I', schemaname, sequencename) as name, ${sequenceMark} between min_value and max_value as "isMarkable"
-  from pg_sequences where schemaname !~ '^pg_'`;
+  select format('%I.%I', schemaname, sequencename) as name, ${sequenceMark} between min_value and max_value as "isMarkable",
+    cache_size > 1 as "isCached"
+  from pg_sequences where schemaname !~ '^pg_' and (schemaname, sequencename) not in (select nspname, relname
+    from pg_class c, pg_namespace n, pg_depend where n.oid = relnamespace and objid = c.oid and deptype = 'e')`;
 
 const digestOf = (table: string): string =>
   `select count(*) || ' ' || coalesce(sum(hashtextextended((t.*)::text, 0)), 0) as digest
@@ -69,6 +71,9 @@ export class PostgresRows {
     const hidden = tables!.rows.find(({ isReadable }) => !isReadable);
     if (hidden !== undefined)
       throw new Refusal(`the database's user may not read all rows of ${hidden.name}`);
+    // A session would keep the numbers that it has drawn ahead, and hand them out a second time.
+    const cached = sequences!.rows.find(({ isCached }) => isCached);
+    if (cached !== undefined) throw new Refusal(`the sequence ${cached.name} has a cache`);
     const schema: Schema = {
       tables: tables!.rows,
       ties: ties!.rows,

@@ -46,6 +46,13 @@ export class Coverage {
       Object.assign(account, { outcome, reason });
   }
 
+  addCost(name: string, runs: number, seconds: number): void {
+    const account = this.pairs.get(name);
+    if (account === undefined) return;
+    account.runs += runs;
+    account.seconds += seconds;
+  }
+
   remark(name: string, text: string): void {
     const { remarks } = this.account(name);
     if (!remarks.includes(text)) remarks.push(text);

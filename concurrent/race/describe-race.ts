@@ -57,11 +57,14 @@ function adviceFor(rows: readonly RaceRow[], { statuses, sent }: Failure, server
     });
     return new Set(inserts.map(({ side }) => side)).size > 1;
   };
+  const isRead = (table: string): boolean =>
+    sent.some(({ held: { statement } }) => !statement.mayWrite && mentions(statement.text!, table));
   const doubled = tablesOf({ rows }).filter(isInsertedByBoth);
+  const checked = doubled.filter(isRead);
   if (statuses.some(isError))
     return 'A request failed, and left some of its writes.\nA transaction around them usually closes this.';
-  if (doubled.length > 0 && rows.every(({ table }) => doubled.includes(table)))
-    return `A unique index on ${doubled.join(' or ')} usually closes this.\nIf no columns are unique, ${lock}.`;
+  if (checked.length > 0 && rows.every(({ table }) => doubled.includes(table)))
+    return `A unique index on ${checked.join(' or ')} usually closes this.\nIf no columns are unique, ${lock}.`;
   return `A write rests on a read that was out of date. Put the check and the change in one statement,\nor ${lock}.`;
 }
 

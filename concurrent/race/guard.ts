@@ -8,7 +8,7 @@ import type { DatabaseProxy } from './proxy.ts';
 /** A server still lists a connection for a moment after its client has closed it. */
 const closingMillis = 300;
 
-export const encrypted = 'a connection to the database is encrypted or compressed';
+const encrypted = 'a connection to the database is encrypted or compressed';
 
 /** Throws a Refusal if the database looks like somebody's work. */
 export async function requireOwnDatabase(adapter: Adapter, isDisposable: boolean): Promise<void> {

@@ -16,7 +16,7 @@ import type { Stage } from './run.ts';
 import { type Observed, Traffic } from './traffic.ts';
 import { changesBetween, type Member, partnersOf, type Write } from './write.ts';
 
-/** How often two shapes are tried before they count as no pair, and the variants of one name. */
+/** How often two shapes are tried before they count as no pair, and the variants of a route. */
 const attemptsMax = 3;
 /** The earlier writes that one request is raced against. */
 const partnersMax = 4;
@@ -25,7 +25,7 @@ const quietMillis = 15;
 const lateMillisMax = 2000;
 
 export const outOfTime = 'the time was used up';
-export const interrupted = 'the command was interrupted';
+const interrupted = 'the command was interrupted';
 
 export interface RacerOptions {
   readonly seconds: number;
@@ -47,7 +47,7 @@ export class Racer implements CommandMethods {
   readonly traffic: Traffic;
   /** Set if the rows could not be put back. Nothing is raced after that. */
   damage: string | undefined;
-  isOutOfTime = false;
+  
   readonly #adapter: Adapter;
   readonly #proxy: DatabaseProxy;
   readonly #agents: Agents;
@@ -56,6 +56,8 @@ export class Racer implements CommandMethods {
   readonly #writes = new Map<string, Write>();
   readonly #attempts = new Map<string, number>();
   #millisLeft: number;
+ /** Two different requests get half of the time, so that later routes are still raced. */
+ #mixedMillisLeft: number;
   #isInterrupted = false;
 
   constructor(adapter: Adapter, proxy: DatabaseProxy, agents: Agents, options: RacerOptions) {
@@ -66,6 +68,7 @@ export class Racer implements CommandMethods {
     this.#agents = agents;
     this.#options = options;
     this.#millisLeft = 1000 * options.seconds;
+ this.#mixedMillisLeft = this.#millisLeft / (options.only.length > 0 ? 1 : 2);
   }
 
   begin(id: string): void {
@@ -181,9 +184,10 @@ export class Racer implements CommandMethods {
       ask: this.#agents.of(id),
       beside: id,
       stopReason: () => {
-        this.isOutOfTime ||= performance.now() >= deadline;
+        
         if (this.damage !== undefined) return 'the rows could not be put back earlier';
-        return this.#isInterrupted ? interrupted : this.isOutOfTime ? outOfTime : undefined;
+        if (this.#isInterrupted) return interrupted;
+ return performance.now() < deadline ? undefined : outOfTime;
       },
     };
   }
@@ -225,14 +229,16 @@ export class Racer implements CommandMethods {
   async #race(stage: Stage, members: Members): Promise<Race | undefined> {
     const name = nameOf(members);
     const began = performance.now();
+    const isMixed = members[0] !== members[1];
     let pair: Pair | undefined;
     this.#count(this.#keyOf(members), 1);
     this.#options.onProgress(name);
     try {
+      if (isMixed && this.#mixedMillisLeft <= 0) throw new Refusal(outOfTime);
       pair = await this.#pairOf(stage, members);
       if (pair === undefined) return undefined;
       this.#count(this.#keyOf(members), attemptsMax);
-      this.#count(name, 1);
+      this.#count(name, isMixed ? attemptsMax : 1);
       const { failure, doubt, oddStatuses } = await pair.race(() => this.#options.onProgress(name));
       for (const statuses of oddStatuses)
         this.coverage.remark(name, `the rows are right, but no serial order answers ${statuses}`);
@@ -243,9 +249,9 @@ export class Racer implements CommandMethods {
       this.coverage.note(name, 'skipped', stage.stopReason() ?? messageOf(error));
  return undefined;
     } finally {
-      const account = this.coverage.pairs.get(name);
-      if (account) account.runs += pair?.runs ?? 0;
-      if (account) account.seconds += (performance.now() - began) / 1000;
+      const millis = performance.now() - began;
+      if (isMixed) this.#mixedMillisLeft -= millis;
+      this.coverage.addCost(name, pair?.runs ?? 0, millis / 1000);
     }
   }
 

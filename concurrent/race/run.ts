@@ -79,6 +79,7 @@ export class Run {
   readonly #plan: Plan;
   readonly #requests: readonly Request[];
   readonly #sent: Sent[] = [];
+ readonly #number = ++count;
   /** The number of statements that others had waiting before this run. */
   readonly #deferredBefore: number;
   #running: Request;
@@ -93,7 +94,7 @@ export class Run {
     this.#plan = plan;
     this.#deferredBefore = stage.traffic.deferred!.length;
     this.#requests = plan.members.map((member, side) => {
-      const id = `${agentOf(stage.beside)}.r${++count}`;
+      const id = `${agentOf(stage.beside)}.r${2 * this.#number + side}`;
       return { id, side: side as Side, member, held: [], ...flags };
     });
     this.#running = this.#requests[0]!;
@@ -153,7 +154,7 @@ export class Run {
     const { id, member } = request;
     const isTraced = this.#plan.isTraced ?? false;
     request.isStarted = true;
-    ask('repeat', { id, of: member.write.id, beside, path: member.path, isTraced })
+    ask('repeat', { id, of: member.write.id, beside, path: member.path, isTraced, run: this.#number })
       .then(
         (status) => Object.assign(request, { status, isStalled: false }),
         (error) => {

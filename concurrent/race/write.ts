@@ -62,8 +62,16 @@ function idsOf({ changes }: Write): ReadonlySet<string> {
   return new Set(ids.map(([, value]) => String(value)));
 }
 
-const uses = (one: Write, other: Write): boolean =>
-  [...other.changes.keys()].some((table) => one.texts.some((text) => mentions(text, table)));
+const uses = (texts: readonly string[], { changes }: Write): boolean =>
+  [...changes.keys()].some((table) => texts.some((text) => mentions(text, table)));
+
+/** Each uses a table that the other writes. To append to the same log is not enough. */
+function mayConflict(one: Write, other: Write): boolean {
+  const reads = ({ texts }: Write): readonly string[] =>
+    texts.filter((text) => !/^(\S+\.)?insert\b/i.test(text) || /\b(select|update)\b/i.test(text));
+  const isMutual = uses(one.texts, other) && uses(other.texts, one);
+  return isMutual && (uses(reads(one), other) || uses(reads(other), one));
+}
 
 /**
  * Tests seldom accept and decline the same invitation. If both paths name the same kind of thing,
@@ -85,7 +93,7 @@ export function partnersOf(write: Write, earlier: readonly Write[]): readonly Me
   const ids = idsOf(write);
   return earlier
     .filter((other) => agentOf(other.id) === agentOf(write.id))
-    .filter((other) => uses(other, write) && uses(write, other))
+    .filter((other) => mayConflict(other, write))
     .flatMap((other): Member[] => {
       const path = retargeted(other, write);
       const sharesIds = [...idsOf(other)].some((id) => ids.has(id));

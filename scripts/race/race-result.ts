@@ -2,7 +2,7 @@
 import type { PairAccount } from '../../concurrent/race/coverage.ts';
 import type { Adapter } from '../../concurrent/race/databases/adapter.ts';
 import type { Race } from '../../concurrent/race/describe-race.ts';
-import type { Racer } from '../../concurrent/race/racer.ts';
+import { outOfTime, type Racer } from '../../concurrent/race/racer.ts';
 import { showAddress } from '../../concurrent/services/network.ts';
 import type { Verdict } from '../../harness/conformance/api.ts';
 import { exitCodeOf, exitCodes } from '../command/exit-codes.ts';
@@ -78,7 +78,7 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
           ? ' If it passes alone, its tests depend on state in memory, which is not put back.'
           : ''
       }`,
-    racer.isOutOfTime && `The ${options.seconds} s for racing were used up. Raise --seconds.`,
+    [...pairs.values()].some(({ reason }) => reason === outOfTime) && `${options.seconds} s were not enough for all pairs. Raise --seconds.`,
     ...missed.map((name) => `${name} was not raced.`),
   ].filter((text) => typeof text === 'string');
 }

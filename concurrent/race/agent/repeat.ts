@@ -6,10 +6,23 @@ import { messageOf } from './http-calls.ts';
 import { memorySocket } from './memory-socket.ts';
 import { afterEnd, recorded, repetitions } from './requests.ts';
 import { trace } from './source-lines.ts';
-import { newWork } from './work.ts';
+import { current, newWork, patch } from './work.ts';
+
+let isOutputPatched = false;
+
+/** The logs of hundreds of repetitions would bury the findings. */
+function dropOutputOfRepetitions(): void {
+  for (const stream of isOutputPatched ? [] : [process.stdout, process.stderr])
+    patch(stream, 'write', (write) => (...args) => {
+      if (!current.getStore()?.isRepetition) return write.apply(stream, args);
+      if (typeof args.at(-1) === 'function') process.nextTick(args.at(-1));
+      return true;
+    });
+  isOutputPatched = true;
+}
 
 /** Resolves with the status, or with 0 if the application closes the connection instead. */
-export function repeat({ id, of, beside, path, isTraced }: Repetition): Promise<number> {
+export function repeat({ id, of, beside, path, isTraced, run }: Repetition): Promise<number> {
   const request = recorded.get(of)!;
   const host = recorded.get(beside)!;
   const work = newWork(id, request.work);
@@ -20,7 +33,11 @@ export function repeat({ id, of, beside, path, isTraced }: Repetition): Promise<
           ...request.headers.filter(([name]) => !isSecretName(name)),
           ...host.headers.filter(([name]) => isSecretName(name)),
         ];
-  const socket = memorySocket(host.connection);
+  // Each run comes from a loopback address of its own, and so does not use up the suite's quota.
+  const remoteAddress = `127.1.${(run >> 8) & 255}.${run & 255}`;
+  const other = (request.isLimited || host.isLimited) && { remoteAddress, remoteFamily: 'IPv4' };
+  const socket = memorySocket({ ...host.connection, ...other });
+ dropOutputOfRepetitions();
   const endTracing = isTraced ? trace(work) : undefined;
   return new Promise<number>((resolve) => {
     socket.once('close', () => resolve(0)).once('finish', () => socket.destroy());

@@ -47,8 +47,8 @@ export interface Repetition {
   /** Another path, to be sent with the credentials of `beside`. */
   readonly path?: string | undefined;
   readonly isTraced: boolean;
- /** Equal for the two requests of a run. */
- readonly run: number;
+  /** Equal for the two requests of a run. */
+  readonly run: number;
 }
 
 export interface AgentMethods {

@@ -50,21 +50,28 @@ export class Link {
     this.#server = net.connect(
       number ? { host, port: Number(number), noDelay: true } : { path: port },
     );
-    client.on('data', this.#orClosing((bytes) => {
- backlog.add(bytes);
-      for (const frame of framesOf(backlog, isRaw)) {
-        isRaw = frame.owner === '';
-        if (this.wire.isOpaque) this.#server.write(frame.bytes);
-        else for (const one of this.wire.split(frame.bytes)) this.#hold(one, frame.owner, listener);
-      }
-      listener.onChange();
- }));
- this.#server.on('data', this.#orClosing((bytes) => {
-      if (!this.wire.isOpaque) this.wire.received(bytes);
-      if (this.last && !this.wire.isBusy) this.last.result ??= this.wire.result;
-      listener.onChange();
- }));
- this.#server.pipe(client);
+    client.on(
+      'data',
+      this.#orClosing((bytes) => {
+        backlog.add(bytes);
+        for (const frame of framesOf(backlog, isRaw)) {
+          isRaw = frame.owner === '';
+          if (this.wire.isOpaque) this.#server.write(frame.bytes);
+          else
+            for (const one of this.wire.split(frame.bytes)) this.#hold(one, frame.owner, listener);
+        }
+        listener.onChange();
+      }),
+    );
+    this.#server.on(
+      'data',
+      this.#orClosing((bytes) => {
+        if (!this.wire.isOpaque) this.wire.received(bytes);
+        if (this.last && !this.wire.isBusy) this.last.result ??= this.wire.result;
+        listener.onChange();
+      }),
+    );
+    this.#server.pipe(client);
     const end = (): void => {
       this.#hasEnded = true;
       this.#forward();

@@ -47,7 +47,7 @@ export class Racer implements CommandMethods {
   readonly traffic: Traffic;
   /** Set if the rows could not be put back. Nothing is raced after that. */
   damage: string | undefined;
-  
+
   readonly #adapter: Adapter;
   readonly #proxy: DatabaseProxy;
   readonly #agents: Agents;
@@ -56,8 +56,8 @@ export class Racer implements CommandMethods {
   readonly #writes = new Map<string, Write>();
   readonly #attempts = new Map<string, number>();
   #millisLeft: number;
- /** Two different requests get half of the time, so that later routes are still raced. */
- #mixedMillisLeft: number;
+  /** Two different requests get half of the time, so that later routes are still raced. */
+  #mixedMillisLeft: number;
   #isInterrupted = false;
 
   constructor(adapter: Adapter, proxy: DatabaseProxy, agents: Agents, options: RacerOptions) {
@@ -68,7 +68,7 @@ export class Racer implements CommandMethods {
     this.#agents = agents;
     this.#options = options;
     this.#millisLeft = 1000 * options.seconds;
- this.#mixedMillisLeft = this.#millisLeft / (options.only.length > 0 ? 1 : 2);
+    this.#mixedMillisLeft = this.#millisLeft / (options.only.length > 0 ? 1 : 2);
   }
 
   begin(id: string): void {
@@ -184,10 +184,9 @@ export class Racer implements CommandMethods {
       ask: this.#agents.of(id),
       beside: id,
       stopReason: () => {
-        
         if (this.damage !== undefined) return 'the rows could not be put back earlier';
         if (this.#isInterrupted) return interrupted;
- return performance.now() < deadline ? undefined : outOfTime;
+        return performance.now() < deadline ? undefined : outOfTime;
       },
     };
   }
@@ -247,7 +246,7 @@ export class Racer implements CommandMethods {
       return failure && describeRace(members, failure, this.#adapter.name);
     } catch (error) {
       this.coverage.note(name, 'skipped', stage.stopReason() ?? messageOf(error));
- return undefined;
+      return undefined;
     } finally {
       const millis = performance.now() - began;
       if (isMixed) this.#mixedMillisLeft -= millis;

@@ -79,7 +79,7 @@ export class Run {
   readonly #plan: Plan;
   readonly #requests: readonly Request[];
   readonly #sent: Sent[] = [];
- readonly #number = ++count;
+  readonly #number = ++count;
   /** The number of statements that others had waiting before this run. */
   readonly #deferredBefore: number;
   #running: Request;
@@ -154,7 +154,14 @@ export class Run {
     const { id, member } = request;
     const isTraced = this.#plan.isTraced ?? false;
     request.isStarted = true;
-    ask('repeat', { id, of: member.write.id, beside, path: member.path, isTraced, run: this.#number })
+    ask('repeat', {
+      id,
+      of: member.write.id,
+      beside,
+      path: member.path,
+      isTraced,
+      run: this.#number,
+    })
       .then(
         (status) => Object.assign(request, { status, isStalled: false }),
         (error) => {

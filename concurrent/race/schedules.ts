@@ -43,8 +43,10 @@ export function schedulesFor(writes: Writes, areTwins: boolean): readonly Schedu
     (side) => [side, (1 - side) as Side] as const,
   );
   const seen = new Set([effectOf([0], writes), effectOf([1], writes)]);
-  const isNew = (schedule: Schedule): boolean => seen.size < seen.add(effectOf(schedule, writes)).size;
-  const pointsOf = (side: Side): readonly number[] => spread(below(writes[side]!.length), schedulesMax);
+  const isNew = (schedule: Schedule): boolean =>
+    seen.size < seen.add(effectOf(schedule, writes)).size;
+  const pointsOf = (side: Side): readonly number[] =>
+    spread(below(writes[side]!.length), schedulesMax);
   const longest = Math.max(...writes.map(({ length }) => length));
   const alternating = starts
     .map((pair): Schedule => Array(longest).fill(pair).flat())

@@ -78,7 +78,8 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
           ? ' If it passes alone, its tests depend on state in memory, which is not put back.'
           : ''
       }`,
-    [...pairs.values()].some(({ reason }) => reason === outOfTime) && `${options.seconds} s were not enough for all pairs. Raise --seconds.`,
+    [...pairs.values()].some(({ reason }) => reason === outOfTime) &&
+      `${options.seconds} s were not enough for all pairs. Raise --seconds.`,
     ...missed.map((name) => `${name} was not raced.`),
   ].filter((text) => typeof text === 'string');
 }

@@ -34,5 +34,5 @@ export function secretsOf(
   return [...Object.entries(headers), ...fields.map(([, name, value]) => [name!, value] as const)]
     .filter(([name]) => isSecretName(name))
     .flatMap(([, value]) => String(value).split(/[\s;,=]+/))
- .concat(url.replace(/\?.*/s, '').split('/').filter(isValue));
+    .concat(url.replace(/\?.*/s, '').split('/').filter(isValue));
 }

@@ -37,7 +37,7 @@ export function repeat({ id, of, beside, path, isTraced, run }: Repetition): Pro
   const remoteAddress = `127.1.${(run >> 8) & 255}.${run & 255}`;
   const other = (request.isLimited || host.isLimited) && { remoteAddress, remoteFamily: 'IPv4' };
   const socket = memorySocket({ ...host.connection, ...other });
- dropOutputOfRepetitions();
+  dropOutputOfRepetitions();
   const endTracing = isTraced ? trace(work) : undefined;
   return new Promise<number>((resolve) => {
     socket.once('close', () => resolve(0)).once('finish', () => socket.destroy());

@@ -26,8 +26,8 @@ export interface Recorded {
   readonly body: Buffer[];
   /** The addresses of its socket. */
   readonly connection: object;
- /** Whether its response had the headers of a rate limit. */
- isLimited?: boolean;
+  /** Whether its response had the headers of a rate limit. */
+  isLimited?: boolean;
 }
 
 interface Exchange {
@@ -96,7 +96,7 @@ function record({ server, request }: Exchange): Recorded {
 function observe(exchange: Exchange, ask: Remote<CommandMethods>, control: Control): Work {
   const { request, response, injected } = exchange;
   const one = record(exchange);
- const { work, method, url, body } = one;
+  const { work, method, url, body } = one;
   const known = { routed: injected ?? (request as Routed) };
   let bytes = 0;
   let isOpen = true;
@@ -120,7 +120,7 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, control: Contr
     if (!isOpen) return;
     isOpen = false;
     timers.clearTimeout(timer);
- one.isLimited = /^(x-)?rate-?limit/im.test(Reflect.get(response, '_header'));
+    one.isLimited = /^(x-)?rate-?limit/im.test(Reflect.get(response, '_header'));
     const answer = {
       status: response.statusCode,
       route: routeOf(method, url, known.routed),

@@ -20,10 +20,17 @@ function capture(limit: number): Error {
   return error;
 }
 
+/** For older targets, TypeScript puts a helper for `await` into the application's own files. */
+function isOfHelper(frames: readonly string[], at: number): boolean {
+  const isExecutor = /new Promise/.test(frames[at + 1] ?? '') && /__awaiter/.test(frames[at + 2] ?? '');
+  return isExecutor || /at (Object\.)?(fulfilled|rejected|step|adopt|__awaiter) \(/.test(frames[at]!);
+}
+
 /** It reads the text of the stack, so the source maps of a test runner apply. */
 function placesOf({ stack }: Error): readonly Place[] {
   const all = String(stack)
     .split('\n')
+    .filter((_, at, frames) => !isOfHelper(frames, at))
     .flatMap((frame) => locationOf(frame) ?? []);
   return all
     .filter(({ path }) => path !== all[0]!.path && isAbsolute(path))

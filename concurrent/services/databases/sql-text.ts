@@ -64,7 +64,8 @@ const omissions: readonly (readonly [RegExp, string])[] = [
   [/('[^']*')|\bpublic\./g, '$1'],
   [/^(select) [^()]*,[^()]*? (from )/i, '$1 ... $2'],
   [/ (returning) [^()]*,[^()]*$/i, ' $1 ...'],
-  [/('[^']*')|\b[a-z_]\w*\.(?=[a-z_])/gi, '$1'],
+  // A command of MongoDB begins with its collection.
+  [/('[^']*')|(?<!^|; )\b[a-z_]\w*\.(?=[a-z_])/gi, '$1'],
   [/^(insert into \S+) ?\([^()]*\) (values)/i, '$1 (...) $2'],
 ];
 

@@ -8,6 +8,8 @@ export const recorded = {
     "MCLeaderLeaseRefineWritesLarge.cfg": [301, 1368, 14],
     "MCSteadyClocks.cfg": [3966, 28972, 23],
     "MCFencedReads.cfg": [1037, 6732, 15],
+    "MCLeaderLeaseRefinesTextbook.cfg": [669, 2980, 15],
+    "MCTextbookLease.cfg": [520, 2819, 16],
   },
   costs: {
     "messagesPerOperation": 11,

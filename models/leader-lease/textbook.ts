@@ -1,0 +1,121 @@
+/** The model of the textbook version. It has no mapping, because the names agree. */
+import {
+  brokenSpec,
+  call,
+  callsOf,
+  defineModel,
+  type Event,
+  type FinishedRun,
+  freeClients,
+  type Mutant,
+  patch,
+  type RecordedOperation,
+  stepProperty,
+  usualFaults,
+  type World,
+} from 'lockstep/model';
+import {
+  type Client,
+  type Operation,
+  type Store,
+  textbookLease,
+} from '../../impl/leader-lease/textbook.ts';
+import { recoveredState } from '../lib/recovered-state.ts';
+
+const clients = ['alice', 'bob'];
+const callsMax = 6;
+
+/** Each write has a value of its own. */
+const values = clients.flatMap((client) =>
+  Array.from({ length: callsMax }, (_, index) => `${client} ${index}`),
+);
+
+function workload(world: World): readonly Event[] {
+  return freeClients(world, callsMax).map((client) => {
+    const { leads } = recoveredState<Client>(world, client);
+    const value = `${client} ${callsOf(world, client)}`;
+    return call(client, leads ? { type: 'write', value } : { type: 'acquire' });
+  });
+}
+
+type WithToken = RecordedOperation & { readonly token: number };
+
+/** The leases that clients got, and the accepted writes with the token that their client held. */
+function successes({ history }: World): Record<Operation['type'], WithToken[]> {
+  const found: Record<Operation['type'], WithToken[]> = { acquire: [], write: [] };
+  for (const entry of history) {
+    if (entry.outcome?.type !== 'ok' || entry.outcome.output === false) continue;
+    const { type } = entry.operation as Operation;
+    const held = found.acquire.findLast(({ process }) => process === entry.process)?.token;
+    found[type].push({ ...entry, token: Number(type === 'write' ? held : entry.outcome.output) });
+  }
+  return found;
+}
+
+const condition = {
+  name: 'tokens are unique, and no leader writes after a later one',
+  judge({ world }: FinishedRun): true | string {
+    const { acquire: leases, write: writes } = successes(world);
+    const tokens = leases.map(({ token }) => token);
+    if (new Set(tokens).size < tokens.length) return `a token was given twice: ${tokens}`;
+    const stale = writes.find(({ token, invoke }) =>
+      writes.some((other) => other.token > token && (other.return as number) < invoke),
+    );
+    return stale === undefined || `${stale.process} wrote with token ${stale.token} too late`;
+  },
+};
+
+/** The specification lets a lease expire at any moment, so it would take this for Expire and Grant. */
+const leaseIsKept = stepProperty<Store>(
+  'a request does not end the lease of the holder',
+  ({ node, event, before }) =>
+    node === 'store' && event.type === 'deliver' && before.holder !== null,
+  ({ before, after }) => after.issued === before.issued && after.holder === before.holder,
+);
+
+const file = 'impl/leader-lease/textbook.ts';
+
+const mutants: readonly Mutant[] = [
+  {
+    name: 'the storage has no fence',
+    source: 'Kleppmann, How to do distributed locking, 2016: a lock with a timeout alone',
+    harm: "A paused leader overwrites its successor's data.",
+    code: [patch(file, 'accept', 'if (request.token < fence) return undefined;', '')],
+    spec: brokenSpec('MCTextbookLeaseBrokenNoFence.cfg', 'FencedInv'),
+  },
+  {
+    name: 'the lock does not expire',
+    source: 'Gray and Cheriton 1989: the reason for leases',
+    harm: 'After the holder dies, no client ever gets the lock.',
+    code: [patch(file, 'grant', `setTimer('lease', leaseTicks), `, '')],
+    spec: brokenSpec('MCTextbookLeaseBrokenForever.cfg', 'LeaseEndsProp'),
+  },
+  {
+    name: 'the lock is taken without a compare-and-swap',
+    source: 'Redis: SET in place of SET with NX',
+    harm: 'Every client that asks deposes a healthy leader.',
+    code: [patch(file, 'grant', 'if (holder !== null) return undefined;', '')],
+  },
+  {
+    name: 'the store grants a lease before it is durable',
+    source: 'Redis persists and replicates asynchronously',
+    harm: 'After a crash of the store, two clients have the same token.',
+    code: [patch(file, 'grant', 'persist(state), ', '')],
+  },
+];
+
+export const model = defineModel({
+  name: 'leader-lease/textbook',
+  replay: {
+    config: 'MCTextbookLease.cfg',
+    constants: { Value: new Set(values) },
+    protocol: textbookLease(clients),
+    workload,
+    faults: usualFaults,
+    histories: 60,
+    eventsMax: 60,
+  },
+  condition,
+  stepProperties: [leaseIsKept],
+  mutants,
+});

@@ -5,6 +5,8 @@ export const recorded = {
     "MCSagaPivots.cfg": [653, 1249, 15],
     "MCSagaReverse.cfg": [1899, 3615, 20],
     "MCSagaLarge.cfg": [16929, 56005, 29],
+    "MCSagaRefinesTextbook.cfg": [310, 523, 19],
+    "MCTextbookSaga.cfg": [20, 20, 12],
   },
   costs: {
     "messagesPerOperation": 10.8,

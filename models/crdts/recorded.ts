@@ -17,6 +17,8 @@ export const recorded = {
     "MCCrdtCoreLiveness.cfg": [644, 4337, 11],
     "MCCrdtCoreLivenessDelta.cfg": [1580, 13169, 20],
     "MCCrdtCoreLivenessBackupLarge.cfg": [4636, 31049, 17],
+    "MCCrdtCoreRefinesTextbook.cfg": [104, 385, 7],
+    "MCTextbookCrdt.cfg": [292, 2037, 11],
   },
   costs: {
     "messagesPerOperation": 4.6,

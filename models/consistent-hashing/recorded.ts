@@ -7,6 +7,8 @@ export const recorded = {
     "MCConsistentHashingLarge.cfg": [65358, 821940, 26],
     "MCConsistentHashingLiveness.cfg": [204, 1820, 16],
     "MCStreaming.cfg": [3826, 35035, 15],
+    "MCConsistentHashingRefinesTextbook.cfg": [607, 4016, 14],
+    "MCTextbookRing.cfg": [1372, 11859, 11],
   },
   costs: {
     "messagesPerOperation": 29.5,

@@ -10,6 +10,8 @@ export const recorded = {
     "MCMetastableQueue.cfg": [35, 51, 14],
     "MCMetastableQueueBudget.cfg": [36, 55, 10],
     "MCMetastableQueueShort.cfg": [24, 39, 9],
+    "MCRetriesRefinesTextbook.cfg": [281, 843, 14],
+    "MCTextbookRetry.cfg": [229, 743, 9],
   },
   costs: {
     "messagesPerOperation": 9.14,

@@ -1,0 +1,111 @@
+/** The model of the textbook version. It has no mapping, because the names agree. */
+import {
+  brokenSpec,
+  call,
+  defineModel,
+  type Event,
+  type FinishedRun,
+  freeClients,
+  input,
+  type Mutant,
+  patch,
+  type World,
+} from 'lockstep/model';
+import {
+  type Operation,
+  type Policy,
+  type Request,
+  type Server,
+  textbookRetry,
+} from '../../impl/retry-budget/textbook.ts';
+
+/** The same figures as in the configuration. */
+const policy: Policy = {
+  timeoutTicks: 10,
+  backoffTicks: 16,
+  backoffTicksMax: 24,
+  attemptsMax: 3,
+  retryCost: 2,
+  tokensMax: 4,
+};
+
+function serverIn({ nodes }: World): Server {
+  return nodes.get('server')?.state as Server;
+}
+
+function workload(callsMax: number): (world: World) => readonly Event[] {
+  return (world) => [
+    ...freeClients(world, callsMax).flatMap((client) =>
+      [true, false].map((isIdempotent) => call(client, { type: 'call', isIdempotent })),
+    ),
+    input('server', { isOverloaded: !serverIn(world).isOverloaded }),
+  ];
+}
+
+const condition = {
+  name: 'each outcome is true of what the server has executed',
+  judge({ world }: FinishedRun): true | string {
+    const executed: readonly Request[] = [...serverIn(world).executed];
+    for (const [index, { operation, outcome }] of world.history.entries()) {
+      const times = executed.filter((request) => request.call === index + 1).length;
+      const least = outcome?.type === 'ok' ? 1 : 0;
+      const safe = (operation as Operation).isIdempotent ? policy.attemptsMax : 1;
+      const most = outcome?.type === 'fail' ? 0 : safe;
+      if (times < least || times > most)
+        return `call ${index + 1} ended as ${outcome?.type}, and was executed ${times} times`;
+    }
+    return true;
+  },
+};
+
+const file = 'impl/retry-budget/textbook.ts';
+
+const mutants: readonly Mutant[] = [
+  {
+    name: 'retries have no budget',
+    source: 'Site Reliability Engineering, chapter 22: retries cause cascading failures',
+    harm: 'An overloaded server gets three times the load.',
+    code: [
+      patch(file, 'mayRetry', 'client.tokens >= client.policy.retryCost', 'true'),
+      patch(file, 'retry', ' - client.policy.retryCost', ''),
+    ],
+    spec: brokenSpec('MCTextbookRetryBrokenNoBudget.cfg', 'AmplificationInv'),
+  },
+  {
+    name: 'any call is retried after a timeout',
+    source: 'RFC 9110, section 9.2.2: only idempotent requests may be retried',
+    harm: 'A payment whose response was lost is made twice.',
+    code: [patch(file, 'isSafeToRetry', `isIdempotent || failure === 'refused'`, 'true')],
+    spec: brokenSpec('MCTextbookRetryBrokenAnything.cfg', 'AtMostOnceInv'),
+  },
+  {
+    name: 'a timeout is reported as a failure',
+    source: 'Brooker, Timeouts, retries and backoff with jitter: the effect may have happened',
+    harm: 'The caller is told that a call was not executed, although it was.',
+    code: [patch(file, 'errorOf', `failure === 'refused' && `, '')],
+  },
+  {
+    name: 'the bucket has no capacity',
+    source: 'Site Reliability Engineering, chapter 21: the budget is for recent requests',
+    harm: 'Tokens from a long calm pay for a storm of retries.',
+    code: [patch(file, 'call', 'client.policy.tokensMax', 'Infinity')],
+  },
+];
+
+const protocol = textbookRetry(policy);
+const config = 'MCTextbookRetry.cfg';
+
+export const model = defineModel({
+  name: 'retry-budget/textbook',
+  replay: {
+    config,
+    protocol,
+    options: { link: () => ({ order: 'any', lossy: true, duplicating: false }) },
+    workload: workload(12),
+    faults: ['loss', 'reordering', 'partition'],
+    histories: 60,
+    eventsMax: 80,
+  },
+  condition,
+  mutants,
+});

@@ -9,6 +9,9 @@ export const recorded = {
     "MCPurgeLog.cfg": [2493, 13357, 19],
     "MCOverlayRouting.cfg": [2110, 30888, 18],
     "OverlayConvergence.cfg": [934, 6743, 17],
+    "MCCdnHierarchyRefinesTextbook.cfg": [571, 2027, 20],
+    "MCTextbookCdn.cfg": [400, 2843, 16],
+    "MCTextbookCdnShield.cfg": [77, 624, 14],
   },
   costs: {
     "messagesPerOperation": 15.4,

@@ -30,11 +30,16 @@ export const slowSuites: readonly Suite[] = [
     tests: ['test/runtime/', 'test/cli/cluster/'],
     sources: ['impl/', 'scripts/cluster/', 'scripts/run', 'scripts/call'],
   },
-  { tests: ['test/cli/test-drive/'], sources: ['scripts/test-drive', 'examples/systems/'] },
   {
-    tests: ['test/concurrent/', 'test/cli/fuzz-async'],
+    tests: ['test/cli/test-drive/'],
+    sources: ['scripts/test-drive', 'harness/consistency/', 'examples/systems/'],
+  },
+  {
+    tests: ['test/concurrent/', 'test/cli/fuzz-async', 'test/cli/race/'],
     sources: [
       'concurrent/',
+      'harness/consistency/',
+      'harness/validation/',
       'scripts/fuzz',
       'scripts/race',
       'examples/concurrent/',

@@ -42,14 +42,19 @@ export function copy(
 /**
  * A snapshot as the plain data that the history checkers compare. A Set becomes a sorted array and a Map an object, as
  * they do in a TLA+ object. An instance of a class becomes its `toJSON()`, or else its public fields.
+ * `onOpaque` is told of an instance that has neither, such as a `Response`.
  */
-export function toData(value: unknown, ancestors: readonly object[] = []): unknown {
+export function toData(
+  value: unknown,
+  onOpaque?: (className: string) => void,
+  ancestors: readonly object[] = [],
+): unknown {
   if (typeof value === 'function') return '[function]';
   if (typeof value === 'symbol') return String(value);
   if (typeof value !== 'object' || value === null) return value;
   if (ancestors.includes(value)) return '[circular]';
   const path = [...ancestors, value];
-  const inner = (part: unknown) => toData(part, path);
+  const inner = (part: unknown) => toData(part, onOpaque, path);
   if (Array.isArray(value) || types.isTypedArray(value)) return [...value].map(inner);
   if (types.isAnyArrayBuffer(value)) return [...new Uint8Array(value)];
   if (types.isSet(value))
@@ -57,8 +62,19 @@ export function toData(value: unknown, ancestors: readonly object[] = []): unkno
   if (types.isNativeError(value) || types.isRegExp(value)) return String(value);
   if ('toJSON' in value && typeof value.toJSON === 'function') return inner(value.toJSON());
   const entries = types.isMap(value) ? [...value] : Object.entries(value);
+  if (entries.length === 0 && !types.isMap(value) && !isPlainObject(value))
+    onOpaque?.(String(value.constructor?.name));
   const name = (key: unknown) => (typeof key === 'string' ? key : contentKey(inner(key)));
   return Object.fromEntries(entries.map(([key, part]) => [name(key), inner(part)]));
+}
+
+/** JSON, with Sets and Maps in the encoding of traces (harness/validation/trace/json.ts). */
+export function toTraceText(data: unknown): string {
+  return JSON.stringify(data, (_, value) => {
+    if (types.isSet(value)) return { '#set': [...value] };
+    if (types.isMap(value)) return { '#map': [...value] };
+    return typeof value === 'bigint' ? { '#bigint': String(value) } : value;
+  });
 }
 
 const charactersMax = 60;
@@ -75,6 +91,12 @@ export function show(value: unknown): string {
   return line.length <= charactersMax ? line : `${line.slice(0, charactersMax - 3)}...`;
 }
 
+export function durationOf(millis: number): string {
+  const units = { days: 86_400_000, hours: 3_600_000, minutes: 60_000, s: 1000 };
+  const [unit, size] = Object.entries(units).find(([, one]) => millis >= one) ?? ['ms', 1];
+  return `${Math.round(millis / size)} ${unit}`;
+}
+
 export function showCall(name: string, args: readonly unknown[]): string {
   return `${name}(${args.map(show).join(', ')})`;
 }
@@ -84,6 +106,13 @@ export function errorText(error: unknown): string {
   if (typeof error === 'string') return error;
   const { name = 'Error', message } = (error ?? {}) as Partial<Error>;
   return typeof message === 'string' ? `${name}: ${message}` : inspect(error);
+}
+
+/** The first line of an error's message, without its numbers and ids, in quotes. Errors of one kind agree on it. */
+export function wordingOf(error: unknown): string {
+  const { message = error } = Object(error);
+  const [line = ''] = errorText(message).split('\n');
+  return printable(JSON.stringify(line.slice(0, 200).replace(/[\w-]*\d[\w-]*/g, 'N')));
 }
 
 /** An error or a message in a report. Its further lines, such as the diff of an `expect`, are marked as a quotation. */

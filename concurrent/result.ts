@@ -1,9 +1,10 @@
 /** The result of a check, and the reports in it. */
-import { printableLines } from '../harness/printable.ts';
+import { printable, printableLines } from '../harness/printable.ts';
 import type { Finding } from './finding.ts';
 import type { Recording, Row } from './run/recording.ts';
 import { toToken } from './search/token.ts';
 import type { Trial } from './search/trial.ts';
+import { describeVariation } from './search/variations.ts';
 import { table } from './table.ts';
 
 /** The result of a check. */
@@ -19,8 +20,10 @@ export interface Result {
   readonly story?: string;
   /** For `ok`: what was not checked, if anything. `assertConcurrent` prints them. */
   readonly remarks?: readonly string[];
-  /** For `ok` and `vacuous`: the number of runs that evaluated each requirement, called each method and had each fault. */
+  /** For `ok` and `vacuous`: the number of runs that evaluated each requirement, called each method, had each fault and reached each predicate. */
   readonly accounts?: Readonly<Record<string, number>>;
+  /** For `ok`: the branches of the project that no run took, as `file:line`. Absent if they were not counted. */
+  readonly neverRan?: readonly string[];
   /** The kind of failure, such as `hang` or `not linearizable`. */
   readonly kind?: string;
   /** For a violation: the value for the option `replay`. */
@@ -31,7 +34,7 @@ export interface Result {
   readonly rows?: number;
 }
 
-type Report = Omit<Result, 'runs' | 'steps'>;
+export type Report = Omit<Result, 'runs' | 'steps'>;
 
 /** The ways in which the test, and not the code, may have caused this violation. */
 function adviceFor({ program, recording, finding }: Trial): readonly string[] {
@@ -57,15 +60,20 @@ function relevantRows(
   );
 }
 
-export function reportViolation(trial: Trial, finding: Finding): Report {
+export function reportViolation(
+  trial: Trial,
+  finding: Finding,
+  notes: readonly string[] = [],
+): Report {
   const { program, recording } = trial;
   recording.printLogs();
   const token = toToken(program, recording);
   const rows = table(relevantRows(recording, finding));
   const replay = `To repeat this run, add the option\nreplay: '${token}'`;
+  const advice = [...adviceFor(trial), describeVariation(trial) ?? [], ...notes].flat();
   return {
     verdict: 'violation',
-    story: printableLines([rows, finding.explain(), ...adviceFor(trial), replay].join('\n\n')),
+    story: printableLines([rows, finding.explain(), ...advice, replay].join('\n\n')),
     kind: finding.kind,
     token,
     calls: program.clients.flat().length,
@@ -80,6 +88,28 @@ export function reportUnknown(reason: Finding, trial?: Trial): Report {
     parts.push(table(trial.recording.rows));
   if (trial?.finding?.verdict === 'violation') parts.push(trial.finding.explain());
   return { verdict: 'unknown', story: printableLines(parts.join('\n\n')), kind: reason.kind };
+}
+
+/** The limit on the branches that a remark lists. */
+const branchesMax = 12;
+const neverRanLead = 'These branches never ran:';
+
+/** Sets `neverRan` and its remark, in place of any earlier one. */
+export function withBranches(result: Result, neverRan: readonly string[]): Result {
+  const others = (result.remarks ?? []).filter((remark) => !remark.startsWith(neverRanLead));
+  const fileOf = (place = ''): string => place.replace(/:\d+$/, '');
+  const listed = neverRan
+    .slice(0, branchesMax)
+    .map((place, at) =>
+      fileOf(place) === fileOf(neverRan[at - 1]) ? place.replace(/.*:/, '') : place,
+    );
+  const rest =
+    neverRan.length > branchesMax ? `, and ${neverRan.length - branchesMax} more in neverRan` : '';
+  const remarks = [
+    ...others,
+    ...(listed.length > 0 ? [printable(`${neverRanLead} ${listed.join(', ')}${rest}.`)] : []),
+  ];
+  return { ...result, neverRan, ...((result.remarks || listed.length > 0) && { remarks }) };
 }
 
 export function withRemark(result: Result, remark: string): Result {

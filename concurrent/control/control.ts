@@ -47,6 +47,7 @@ export const noCall: Owner = { call: 0 };
 export interface Listener {
   onEscape(found: Escape): void;
   onUncaught(kind: string, error: unknown): void;
+  onNextTick?(): void;
 }
 
 export class Control {
@@ -94,6 +95,7 @@ export class Control {
       watchEscapes({
         ...context,
         onEscape: (found) => this.#listener?.onEscape(found),
+        onNextTick: () => this.#listener?.onNextTick?.(),
         isImport: (frames) => this.imports.claims(withoutOwn(frames)),
       }),
       () => this.imports.end(),
@@ -114,6 +116,22 @@ export class Control {
 
   outside<T>(body: () => T): T {
     return this.#owners.run(undefined, body);
+  }
+
+  /** Calls a function whose clocks stand still at this virtual time. */
+  atTime<T>(millis: number, body: () => T): { value: T; readsClock: boolean } {
+    const { time } = this;
+    const { stoppedAt, onRead } = time;
+    let readsClock = false;
+    time.stoppedAt = millis;
+    time.onRead = () => {
+      readsClock = true;
+    };
+    try {
+      return { value: this.enter(noCall, body), readsClock };
+    } finally {
+      Object.assign(time, { stoppedAt, onRead });
+    }
   }
 
   /** Calls back the running process. Further up the stack, it is no longer known whose handlers an error belongs to. */

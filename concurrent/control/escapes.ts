@@ -27,6 +27,7 @@ export interface EscapeObserver {
   /** Calls a function as code that is not under test. */
   outside<T>(body: () => T): T;
   onEscape(found: Escape): void;
+  onNextTick(): void;
   /** Whether the work with this stack belongs to a dynamic import. */
   isImport(frames: readonly string[]): boolean;
 }
@@ -86,11 +87,13 @@ export function watchEscapes({
   isUnderTest,
   outside,
   onEscape,
+  onNextTick,
   isImport,
 }: EscapeObserver): () => void {
   const timers: NodeJS.Timeout[] = [];
   const hook = createHook({
     init(id, type, _, resource) {
+      if (type === 'TickObject' && isUnderTest()) onNextTick();
       if (type === 'PROMISE' || harmless.has(type)) return;
       if (resource instanceof AsyncResource || !isUnderTest()) return;
       const frames = outside(stackFrames);

@@ -44,6 +44,14 @@ function ownPath(): string {
 
 let own: string | undefined;
 
+/** Whether a file is Lockstep's, including its harness. */
+export function isOwnFile(file: string): boolean {
+  own ??= ownPath();
+  const path = file.replace(/^file:\/\//, '').replaceAll('\\', '/');
+  const root = own.replace(/concurrent(\/|\.cjs)$/, '');
+  return path.startsWith(own) || path.startsWith(`${root}harness/`);
+}
+
 export function withoutOwn(frames: readonly string[]): readonly string[] {
   own ??= ownPath();
   return frames.filter((frame) => {

@@ -1,21 +1,24 @@
-/** Validates the observed states of a run, as a trace whose lines name no action. */
+/** Validates the observed states of a run, as a trace whose actions are inferred unless the test names them. */
 import { remarksOnObjects } from '../../harness/conformance/mapping/record-or-function.ts';
 import { orError } from '../../harness/tla/diagnostic.ts';
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
 import { reloaded, valueCount } from '../../harness/tla/reload.ts';
 import type { State } from '../../harness/tla/spec.ts';
-import { codeOf } from '../../harness/tla/values/intern.ts';
-import type { Value } from '../../harness/tla/values/value.ts';
 import type { TraceHeader } from '../../harness/validation/trace/header.ts';
 import { agrees, withLogged } from '../../harness/validation/trace/logged.ts';
+import { Moves } from '../../harness/validation/trace/moves.ts';
 import { reportObservedInvariant } from '../../harness/validation/trace/rejection.ts';
 import type { Place } from '../../harness/validation/trace/state-path.ts';
 import { readStart, type Trace, type TraceEvent } from '../../harness/validation/trace/trace.ts';
 import { validate } from '../../harness/validation/trace/validate.ts';
 import type { ValidateResult } from '../../harness/validation/trace/validate-result.ts';
-import type { Finding } from '../finding.ts';
-import type { Recording } from '../run/recording.ts';
+import { searchWitness } from '../../harness/validation/trace/witness.ts';
+import { showCall } from '../data.ts';
+import { type Finding, unknown } from '../finding.ts';
+import type { Test } from '../options.ts';
+import { type Observation, type Recording, untiedResults } from '../run/recording.ts';
 import { remarksOnUndefined } from '../run/snapshot.ts';
+import { atEndsOfTurns, type Change, changesOf, eventsOf, withJoinedMessages } from './changes.ts';
 import { inThisRealm } from './realm.ts';
 import { wrongRepresentation } from './representation.ts';
 
@@ -25,22 +28,50 @@ const valuesMax = 300_000;
 const outcomesMax = 2000;
 /** The limit on the states that a rejected one is compared with, to find a wrong type. */
 const successorsMax = 20_000;
+const candidatesMax = 1000;
 
 const withinChanges = 'The state was observed only when the code yielded to the event loop.';
+
+const joinedWrites =
+  'Where TCP had joined several writes, each was allowed the steps of one change.';
 
 interface Outcome extends Partial<ValidateResult> {
   /** The steps that an accepted run needs, although the test neither observed nor declared them. */
   readonly assumptions?: readonly string[];
+  /** Set if the search reached its limit on time or states. */
+  readonly advice?: string;
+}
+
+const isAccepted = ({ failure, error }: Outcome): boolean => (failure ?? error) === undefined;
+
+/** What the test has said about a change. */
+function describeNames(
+  { call, allowed, steps }: Partial<Observation>,
+  run: Recording,
+): string | undefined {
+  const listed = (actions: readonly string[]): string =>
+    actions
+      .map((text) => JSON.parse(text))
+      .map(([name, ...args]) => (args.length > 0 ? showCall(name, args) : name))
+      .join(', ');
+  if (steps !== undefined) return `env.step says that this change is ${listed(steps)}.`;
+  if (call === undefined || allowed === undefined) return undefined;
+  const text = showCall(call.input.type, run.argumentsOf.get(call.input)!);
+  return `The change was made for ${text} of ${call.process}, which spec.actions allows only: ${listed(allowed) || 'nothing'}.`;
 }
 
 export class ObservationChecker {
   #spec: LoadedSpec;
   readonly #header: TraceHeader;
+  readonly #test: Test;
+  readonly #seconds: number;
   readonly #outcomes = new Map<string, Outcome>();
 
   /** Throws TypeError if the header names an unknown action. */
-  constructor(spec: LoadedSpec, header: TraceHeader) {
+  constructor(spec: LoadedSpec, header: TraceHeader, test: Test, seconds: number) {
     readStart(spec, header);
+    this.#test = test;
+    this.#seconds = seconds;
     this.#spec = spec;
     this.#header = header;
   }
@@ -53,19 +84,55 @@ export class ObservationChecker {
       this.#outcomes.clear();
     }
     const places = this.#placesOf(recording);
-    const { events, key } = this.#eventsOf(recording, places);
-    const outcome = this.#outcomes.get(key) ?? this.#outcomeOf(events, places);
-    this.#outcomes.set(key, outcome);
-    if (outcome.failure ?? outcome.error) return this.#findingOf(outcome, recording);
-    const { module, variables, steps } = this.#spec;
-    if (events.length > 1) recording.tried.add('spec');
+    const changes = changesOf(recording.observations);
+    const outcome = this.#lenientOutcomeOf(changes, places);
+    if (!isAccepted(outcome)) return this.#findingOf(outcome, recording, places);
+    const { module, steps } = this.#spec;
+    const { events = 0 } = outcome;
+    if (events > 1) recording.tried.add('spec');
     for (const name of Object.keys(outcome.actions ?? {})) recording.tried.add(`action ${name}`);
     recording.declaredActions = steps;
     recording.remarks.push(withinChanges, ...(outcome.assumptions ?? []));
-    const hidden = variables.filter((name) => !places.some(({ text }) => text === name));
-    if (hidden.length > 0 && events.length > 0)
+    const hidden = this.#hidden(places);
+    if (hidden.length > 0 && events > 0)
       recording.remarks.push(`Not observed, but inferred: ${hidden.join(', ')} of ${module}.`);
+    if (this.#test.object === undefined)
+      recording.remarks.push(...this.#untied(outcome, recording));
     return undefined;
+  }
+
+  /** The stricter reading is cheaper, and is enough for most runs. */
+  #lenientOutcomeOf(changes: readonly Change[], places: readonly Place[]): Outcome {
+    const strict = this.#outcomeOf(changes, places);
+    if (isAccepted(strict) || strict.advice !== undefined) return strict;
+    const joined = withJoinedMessages(changes);
+    const lenient = this.#test.microtasks === false ? atEndsOfTurns(joined) : joined;
+    if (lenient.every(({ count }) => count === 1)) return strict;
+    const outcome = this.#outcomeOf(lenient, places);
+    if (joined.every(({ count }) => count === 1)) return outcome;
+    return { ...outcome, assumptions: [...(outcome.assumptions ?? []), joinedWrites] };
+  }
+
+  /** What ties no inferred step to the call that took it. */
+  #untied(
+    { actions = {} }: Outcome,
+    { argumentsOf, history, hasResults }: Recording,
+  ): readonly string[] {
+    const { spec = { file: '' } } = this.#test;
+    const hasArguments = Object.keys(actions).some(
+      (name) => this.#spec.actions.get(name)?.parameters.length,
+    );
+    const knowsCaller = history.some(({ input, process }) =>
+      argumentsOf.get(input)?.includes(process),
+    );
+    return [
+      ...(hasArguments && knowsCaller && spec.actions === undefined
+        ? [
+            'The arguments of each action were inferred, so a step in the name of another caller would pass. Name them with spec.actions.',
+          ]
+        : []),
+      ...(hasResults ? [untiedResults] : []),
+    ];
   }
 
   #placesOf({ observations }: Recording): readonly Place[] {
@@ -82,55 +149,71 @@ export class ObservationChecker {
     });
   }
 
-  /** A Set in another order is a new snapshot, but no event. */
-  #eventsOf(
-    { observations }: Recording,
-    places: readonly Place[],
-  ): { events: readonly TraceEvent[]; key: string } {
-    const events: TraceEvent[] = [];
-    const keys = places.map(({ text }) => text);
-    let last: readonly Value[] = [];
-    for (const [line, { values }] of observations.entries()) {
-      const earlier = observations[line - 1]?.values;
-      const state = places.map(({ text }, at) =>
-        values[text] === earlier?.[text] ? last[at]! : this.#valueOf(text, values[text]),
-      );
-      if (state.every((value, at) => value === last[at])) continue;
-      last = state;
-      keys.push(`${line}:${state.map(codeOf)}`);
-      const after = places.map((place, at) => ({ place, is: state[at]! }));
-      events.push({ line, actions: undefined, before: [], after });
-    }
-    return { events, key: keys.join(' ') };
+  #outcomeOf(changes: readonly Change[], places: readonly Place[]): Outcome {
+    const { events, key } = eventsOf({ spec: this.#spec, header: this.#header, places }, changes);
+    const outcome = this.#outcomes.get(key) ?? {
+      ...this.#judge(events, places),
+      events: events.length,
+    };
+    this.#outcomes.set(key, outcome);
+    return outcome;
   }
 
-  #valueOf(name: string, plain: unknown): Value {
-    try {
-      return this.#spec.toValue(inThisRealm(plain));
-    } catch (error) {
-      if (!(error instanceof TypeError)) throw error;
-      throw new TypeError(`observe returned an invalid value for ${name}: ${error.message}`);
-    }
-  }
-
-  #outcomeOf(events: readonly TraceEvent[], places: readonly Place[]): Outcome {
+  #judge(events: readonly TraceEvent[], places: readonly Place[]): Outcome {
     const outcome = this.#validate(events, places);
-    if ((outcome.failure ?? outcome.error) === undefined)
+    if (isAccepted(outcome))
       return { ...outcome, assumptions: this.#assumptionsOf(outcome, events) };
-    const at = events.findIndex(({ line }) => line === (outcome.failure ?? outcome.suspect)?.line);
-    const spec = this.#spec;
-    // With hidden variables, the state before a later change is not known here.
-    if (at < 0 || (at > 0 && places.length < spec.variables.length)) return outcome;
-    const error = orError(() => {
-      const allowed =
-        at === 0
-          ? spec.initialStates()
-          : spec
-              .successors(this.#stateOf(events[at - 1]!), successorsMax)
-              .map(({ state }) => state);
-      return wrongRepresentation(allowed, this.#stateOf(events[at]!), places);
-    });
+    if (outcome.error !== undefined && /^the time limit|states match/.test(outcome.error))
+      return { ...outcome, advice: this.#adviceOnLimit(places) };
+    const { line } = outcome.failure ?? outcome.suspect ?? {};
+    const at = events.findLastIndex((event) => event.line === line);
+    if (at < 0) return outcome;
+    const error = orError(() =>
+      wrongRepresentation(
+        this.#statesAfter(events.slice(0, at)),
+        this.#stateOf(events[at]!),
+        places,
+      ),
+    );
     return typeof error === 'string' ? { ...outcome, error } : outcome;
+  }
+
+  /** Some of the states that may follow these events. */
+  #statesAfter(events: readonly TraceEvent[]): readonly State[] {
+    const spec = this.#spec;
+    if (events.length === 0) return spec.initialStates();
+    const moves = new Moves(spec, this.#traceOf(events), candidatesMax, () => {});
+    const { furthest } = searchWitness(moves, moves.first(spec.initialStates()));
+    if (furthest?.cut.size !== events.length) return [];
+    return spec.successors(furthest.state, successorsMax).map(({ state }) => state);
+  }
+
+  #adviceOnLimit(places: readonly Place[]): string {
+    const hidden = this.#hidden(places);
+    const { unlogged, unloggedMax } = this.#header;
+    const ways = [
+      ...(hidden.length > 0
+        ? [
+            `observe more of the hidden variables (${hidden.join(', ')}), or use a specification without them`,
+          ]
+        : []),
+      ...(unlogged === undefined
+        ? ['list in unlogged the few actions that may precede the last step of a change']
+        : []),
+      ...(unloggedMax === 0 ? [] : ['lower unloggedMax']),
+      'name the actions of each call with spec.actions or env.step',
+      'choose smaller constants',
+    ];
+    return `One run may take ${this.#seconds} s to validate, which millisMax sets. To infer fewer steps: ${ways.join('; ')}.`;
+  }
+
+  #hidden(places: readonly Place[]): readonly string[] {
+    return this.#spec.variables.filter((name) => !places.some(({ text }) => text === name));
+  }
+
+  #traceOf(events: readonly TraceEvent[]): Trace {
+    const header = this.#header;
+    return { file: 'state', header, events, isObserved: true, ...readStart(this.#spec, header) };
   }
 
   #assumptionsOf({ unlogged = 0 }: Outcome, [first]: readonly TraceEvent[]): readonly string[] {
@@ -154,12 +237,12 @@ export class ObservationChecker {
   }
 
   #validate(events: readonly TraceEvent[], places: readonly Place[]): Outcome {
-    const [spec, header] = [this.#spec, this.#header];
-    const trace = { file: 'state', header, events, isObserved: true, ...readStart(spec, header) };
-    if (header.unloggedMax === undefined)
-      return this.#falseInvariant(trace, places) ?? validate(spec, trace);
+    const trace = this.#traceOf(events);
+    const search = (): Outcome => validate(this.#spec, trace, { seconds: this.#seconds });
+    if (this.#header.unloggedMax === undefined)
+      return this.#falseInvariant(trace, places) ?? search();
     // A forbidden step is nearer to the cause than the invariant that it breaks.
-    const result = validate(spec, trace);
+    const result = search();
     return (result.verdict === 'unknown' && this.#falseInvariant(trace, places)) || result;
   }
 
@@ -168,6 +251,7 @@ export class ObservationChecker {
     const spec = this.#spec;
     const observed = places.map(({ variable }) => variable);
     for (const event of trace.events) {
+      if (event.after.length === 0) continue;
       const state = this.#stateOf(event);
       const name = orError(() => spec.violatedInvariant(state, observed));
       if (typeof name !== 'string') continue;
@@ -177,16 +261,48 @@ export class ObservationChecker {
     return undefined;
   }
 
-  #findingOf({ failure, suspect, error, remarks = [] }: Outcome, run: Recording): Finding {
+  /** The ways in which `observe`, and not the code, may have caused a rejection. Only the run for the report looks for them. */
+  #adviceOnObserve(run: Recording, places: readonly Place[]): string | undefined {
+    const [spec, header, seconds] = [this.#spec, this.#header, this.#seconds];
+    const passes = (changes: readonly Change[]): boolean => {
+      const { events } = eventsOf({ spec, header, places }, changes);
+      return isAccepted(validate(spec, this.#traceOf(events), { seconds }));
+    };
+    const isNamed = run.observations.some(({ steps, allowed }) => steps ?? allowed);
+    const variables = [...run.undefinedVariables].join(', ');
+    if (variables !== '' && !isNamed && passes(changesOf(run.partialObservations)))
+      run.suspicion ??= unknown(
+        'spec',
+        `Where observe returned undefined for ${variables}, the last value was assumed, and the run passes with another. If a crash loses that value, or undefined means nobody, return a value for it, as in app?.role ?? 'None'.`,
+      );
+    const turns = atEndsOfTurns(changesOf(run.observations));
+    if (
+      this.#test.microtasks === false ||
+      turns.length === run.observations.length ||
+      !passes(turns)
+    )
+      return undefined;
+    return 'That state lasts only until a later microtask of its turn, where another call could see it. To check only the ends of turns, set microtasks: false.';
+  }
+
+  #findingOf(outcome: Outcome, run: Recording, places: readonly Place[]): Finding {
+    const { failure, suspect, error, remarks = [] } = outcome;
     const spec = this.#spec;
     const found = failure ?? suspect;
-    const { values = {}, where } = run.observations[found?.line ?? 0] ?? {};
+    const observation: Partial<Observation> = run.observations[found?.line ?? 0] ?? {};
+    const { values = {}, where } = observation;
     const isCertain = error === undefined && failure?.kind !== 'evaluation';
+    const advice =
+      outcome.advice ??
+      (isCertain && run.isDetailed ? this.#adviceOnObserve(run, places) : undefined);
     const explain = (): string =>
       [
         error,
+        outcome.advice && advice,
         found?.story,
+        found && describeNames(observation, run),
         where && `The code made the change ${where}.`,
+        !outcome.advice && advice,
         ...remarksOnObjects(spec, inThisRealm(values) as typeof values),
         ...remarksOnUndefined(run.undefinedVariables),
         ...remarks.map((remark) => `Note: ${remark}.`),

@@ -4,13 +4,15 @@ import type { Operation, SequentialObject } from '../../harness/consistency/hist
 import { explainViolation } from '../../harness/consistency/linearizability/explain.ts';
 import { checkLinearizable } from '../../harness/consistency/linearizability/linearizability.ts';
 import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
+import { methodsOf } from '../control/globals.ts';
 import { showCall } from '../data.ts';
 import { type Finding, unknown, violation } from '../finding.ts';
 import type { Test } from '../options.ts';
 import type { Input, Recording } from '../run/recording.ts';
 import { signaturesOf } from '../search/programs.ts';
-import { classObject } from './class-object.ts';
+import { atOwnTimes, classObject } from './class-object.ts';
 import { loadTla } from './load-tla.ts';
+import { checkRefusals } from './refusals.ts';
 
 /** A client goes on after an indeterminate call. The histories are short, so the step limit can be low. */
 const checking = { afterInfo: 'go on', stepsMax: 500_000 } as const;
@@ -24,7 +26,7 @@ export interface Oracles {
 /** Throws if a file cannot be loaded, or if the calls are not operations of the object. */
 export async function openOracles(test: Test): Promise<Oracles> {
   const { spec } = test;
-  const checkTrace = spec && (await (await loadTla()).openTraceChecker(spec));
+  const checkTrace = spec && (await (await loadTla()).openTraceChecker(spec, test));
   const named = test.object === 'serial' ? undefined : test.object;
   const given = typeof named === 'string' ? await (await loadTla()).openObject(named) : named;
   if (given !== undefined) checkSignatures(test, given);
@@ -42,7 +44,11 @@ export async function openOracles(test: Test): Promise<Oracles> {
       if (recording.trace.length > 0) recording.tried.add('spec');
       if (object && recording.history.some(({ outcome }) => outcome === 'ok'))
         recording.tried.add('object');
-      const ofHistory = object && checkHistory(recording, object);
+      const ofHistory =
+        (object && atOwnTimes(recording, () => checkHistory(recording, object))) ??
+        (typeof given === 'function'
+          ? checkRefusals(given, recording, (run) => checkHistory(run, object!))
+          : undefined);
       if (ofHistory === undefined) recording.acceptedBy = object;
       return (
         ofHistory ?? (open.size > 0 ? checkWaiting(recording, object) : recording.limit) ?? ofSpec
@@ -81,6 +87,21 @@ function checkSignatures(test: Test, object: AnyObject | (new () => object)): vo
       `${object.name} has no operation ${type}(${names.join(', ')}); it has ${known.join(', ')}`,
     );
   }
+}
+
+/** The methods of a class or the operations of a bundled object that the test never calls. */
+export function unusedOperations(
+  test: Test,
+  object: NonNullable<Test['object']>,
+): readonly string[] {
+  if (typeof object === 'string') return [];
+  const model = typeof object === 'function' ? new object() : undefined;
+  const names = model
+    ? [model, Object.getPrototypeOf(model)].flatMap(methodsOf)
+    : Object.entries(vocabularies[object.name]?.words ?? {}).flatMap(([name, { each }]) =>
+        each ? [] : name,
+      );
+  return names.filter((name) => !signaturesOf(test).some(({ type }) => type === name));
 }
 
 function checkHistory({ history: ended, open }: Recording, object: AnyObject): Finding | undefined {

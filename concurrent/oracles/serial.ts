@@ -7,12 +7,12 @@ import { contentKey } from '../../harness/consistency/plain.ts';
 import { show, showCall } from '../data.ts';
 import { type Finding, unknown, violation } from '../finding.ts';
 import type { Call, Program } from '../run/events.ts';
-import type { Input, Recording } from '../run/recording.ts';
+import type { Ended, Recording } from '../run/recording.ts';
 import { excerpt } from '../services/world.ts';
 import { Generated, type Item } from './generated.ts';
 import { showRow } from './row-text.ts';
 
-type Order = readonly Operation<Input>[];
+type Order = readonly Ended[];
 /**
  * The calls follow each other at once, or each waits for the time at which it started, or ended, in the concurrent run.
  * `apart` adds the duration of the longest call between any two starts.
@@ -54,6 +54,10 @@ function timesOf(actual: Recording, order: Order, timing: Timing): readonly numb
   return [...starts.map((start, at) => start + at * longestCall(actual)), actual.endMillis];
 }
 
+const hasVisibleResult = ({ output, isOpaque }: Ended): boolean =>
+  output !== undefined && !(isOpaque && contentKey(output) === contentKey({}));
+const mustOccur = ({ outcome, isRequired }: Ended): boolean => outcome === 'ok' || !!isRequired;
+
 /**
  * The orders that respect real time, that of the answers first. A call without a result may be left out. `isDead` rules out all
  * orders that begin in some way.
@@ -63,11 +67,11 @@ function* ordersOf(
   isDead: (prefix: Order) => boolean,
   prefix: Order = [],
 ): Generator<Order> {
-  if (left.every(({ outcome }) => outcome !== 'ok') && !isDead(prefix)) yield prefix;
+  if (!left.some(mustOccur) && !isDead(prefix)) yield prefix;
   for (const next of left) {
     if (isDead(prefix)) return;
     const earlier = left.filter((other) => other.return < next.invoke);
-    if (earlier.some(({ outcome }) => outcome === 'ok')) continue;
+    if (earlier.some(mustOccur)) continue;
     yield* ordersOf(
       left.filter((other) => other !== next && !earlier.includes(other)),
       isDead,
@@ -95,7 +99,7 @@ export class Serial {
 
   /** What it cannot decide becomes the run's doubt, so that the search goes on. */
   async check(actual: Recording): Promise<SerialFinding | undefined> {
-    if (actual.history.some(({ output }) => output !== undefined) || rowsOf(actual).length > 0)
+    if (actual.history.some(hasVisibleResult) || rowsOf(actual).length > 0)
       actual.tried.add('object');
     if (actual.tables === undefined)
       actual.remarks.push(
@@ -105,6 +109,15 @@ export class Serial {
     if (finding?.verdict !== 'unknown') return finding;
     actual.doubt ??= finding;
     return undefined;
+  }
+
+  /** Undefined if an order fits. Otherwise all calls of the serial runs that were tried. */
+  async misfits(actual: Recording): Promise<Order | undefined> {
+    const calls: Ended[] = [];
+    const orders = await this.#search(actual, undefined);
+    for (const order of orders ?? [])
+      calls.push(...(await this.#observe(actual, order, undefined)).history);
+    return orders && calls;
   }
 
   async #decide(actual: Recording): Promise<SerialFinding | undefined> {

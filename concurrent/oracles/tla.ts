@@ -37,14 +37,17 @@ export async function openObject(file: string): Promise<AnyObject> {
 /** The limit on accepted traces that are remembered. Many schedules give the same trace. */
 const acceptedMax = 10_000;
 
+/** The time for the validation of one run is `millisMax`, within these bounds. */
+const [secondsMin, defaultSeconds] = [2, 60];
+
 type TraceChecker = (recording: Recording) => Finding | undefined;
 
 /** Returns a function that validates the observed states of a run, or else its recorded actions. */
-export async function openTraceChecker({
-  file,
-  observe,
-  ...limits
-}: NonNullable<Test['spec']>): Promise<TraceChecker> {
+export async function openTraceChecker(
+  { file, observe, actions: _, ...limits }: NonNullable<Test['spec']>,
+  test: Test,
+): Promise<TraceChecker> {
+  const seconds = Math.max(secondsMin, (test.millisMax ?? 1000 * defaultSeconds) / 1000);
   const given = (await openSpec(file)) as LoadedSpec;
   const spec =
     given.undecided.length === 0 ? given : loadSpec({ ...given.files, entersForAll: true });
@@ -53,8 +56,8 @@ export async function openTraceChecker({
   const { init, next } = spec.specification;
   const isSampled = [init, next].some((expr) => expr !== undefined && isRandom(expr));
   const header = { trace: 'lockstep', version: 1, ...limits } as const;
-  const observations = observe && new ObservationChecker(spec, header);
-  const checkActions = actionChecker(spec, JSON.stringify(header));
+  const observations = observe && new ObservationChecker(spec, header, test, seconds);
+  const checkActions = actionChecker(spec, JSON.stringify(header), seconds);
   return (recording) => {
     if (spec.undecided.length > 0)
       recording.remarks.push(
@@ -67,12 +70,12 @@ export async function openTraceChecker({
   };
 }
 
-function actionChecker(spec: Spec, header: string): TraceChecker {
+function actionChecker(spec: Spec, header: string, seconds: number): TraceChecker {
   const accepted = new Set<string>();
   return ({ trace: lines }) => {
     const text = [header, ...lines].join('\n');
     if (accepted.has(text)) return undefined;
-    const { failure, error } = validate(spec, readTrace(text, spec, 'steps'));
+    const { failure, error } = validate(spec, readTrace(text, spec, 'steps'), { seconds });
     if (error !== undefined) return unknown('spec', error);
     if (failure?.kind === 'evaluation') return unknown('spec', failure.story);
     if (failure !== undefined) return { ...violation('spec', failure.story), line: failure.line };

@@ -1,17 +1,9 @@
 /** The `env` of one run, through which a test wraps dependencies, asserts, and records the actions of a specification. */
-import { types } from 'node:util';
 import { sourceLine } from '../control/source-line.ts';
-import { isThenable, quoted, showCall } from '../data.ts';
+import { isThenable, quoted, showCall, toTraceText } from '../data.ts';
 import { violation } from '../finding.ts';
 import type { Env, Test } from '../options.ts';
 import type { Requests, RunParts } from './requests.ts';
-
-/** Sets and Maps in the encoding of traces (harness/validation/trace/json.ts). */
-function traceJson(_: string, value: unknown): unknown {
-  if (types.isSet(value)) return { '#set': [...value] };
-  if (types.isMap(value)) return { '#map': [...value] };
-  return typeof value === 'bigint' ? { '#bigint': String(value) } : value;
-}
 
 export function createEnv(
   { control, recording }: RunParts,
@@ -48,12 +40,16 @@ export function createEnv(
     step(action, ...args) {
       if (recording.isClosed) return;
       if (test.spec?.observe !== undefined)
-        return recording.refuse(new TypeError('give either spec.observe or env.step'));
+        recording.namedSteps.push({
+          call: control.owner?.call,
+          step: toTraceText([action, ...args]),
+        });
+      recording.hasNamedSteps = true;
       // Line 1 of a trace is its header.
       const line =
-        test.spec === undefined
+        test.spec === undefined || test.spec.observe !== undefined
           ? undefined
-          : recording.trace.push(JSON.stringify({ action, args }, traceJson)) + 1;
+          : recording.trace.push(toTraceText({ action, args })) + 1;
       note(
         () =>
           `  ${line === undefined ? '' : `[steps:${line}] `}${args.length > 0 ? showCall(action, args) : action}`,

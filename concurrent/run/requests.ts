@@ -17,7 +17,7 @@ import { Handles, isLocal } from './handles.ts';
 import type { RealRequests } from './real-requests.ts';
 import { faultName, type Recording } from './recording.ts';
 import type { Scheduler } from './scheduler.ts';
-import { watched } from './watched-promise.ts';
+import { isAwaited, watched } from './watched-promise.ts';
 
 /** The parts of one run. */
 export interface RunParts {
@@ -46,6 +46,8 @@ interface Request {
   /** A member that the code asked its promise for, although promises do not have it. */
   missing?: { readonly key: string | symbol; readonly where: string | undefined };
   isPerformed?: boolean;
+  /** Whether the target returned a primitive value, and not a promise. `missing` covers objects. */
+  isSynchronous?: boolean;
   resolve(value: unknown): void;
   reject(error: unknown): void;
 }
@@ -65,6 +67,8 @@ export class Requests {
   isExplained: ((error: unknown) => boolean) | undefined;
   /** Called for each request, packet and file operation that becomes a step. */
   onRequest: ((owner: Owner) => void) | undefined;
+  /** The status of the last HTTP response to each call. */
+  readonly statuses = new Map<number, number>();
   /** The requests with a `missing` member that have not taken effect. */
   suspects = 0;
   readonly #parts: RunParts;
@@ -74,6 +78,8 @@ export class Requests {
   readonly #handles: Handles;
   /** The name that each set of options was given with. */
   readonly #targets = new Map<WrapOptions, string>();
+  /** Each request, by the promise that the code got for it. */
+  readonly #sent = new Map<object, Request>();
   #total = 0;
 
   constructor(parts: RunParts) {
@@ -140,9 +146,20 @@ export class Requests {
           recording.add(column ?? owner.column, () => `  ${name} ends`, where);
           resolve();
         },
-        { process: owner.process },
+        { process: owner.process, isWork: true },
       );
     });
+  }
+
+  /** Bytes have arrived for a call, in the test's own process. */
+  noteResponse(call: number, bytes: Buffer): void {
+    const [, status] = /^HTTP\/1\.\d (\d{3})/.exec(bytes.toString('latin1', 0, 12)) ?? [];
+    if (status !== undefined) this.statuses.set(call, Number(status));
+  }
+
+  /** The requests whose promise the code has not waited for. */
+  get unawaited(): readonly Pick<Request, 'name' | 'where' | 'isPerformed' | 'isSynchronous'>[] {
+    return [...this.#sent].filter(([promise]) => !isAwaited(promise)).map(([, request]) => request);
   }
 
   #where(): string | undefined {
@@ -208,6 +225,7 @@ export class Requests {
         },
       );
     });
+    this.#sent.set(promise, request);
     return watched(promise, (key) => this.#suspect(request, key));
   }
 
@@ -225,6 +243,7 @@ export class Requests {
   #examine(request: Request, response: unknown): void {
     const { name, missing, isPerformed } = request;
     request.isPerformed = true;
+    request.isSynchronous = response !== undefined && Object(response) !== response;
     if (missing === undefined || isPerformed) return;
     this.suspects--;
     if (response === undefined || response === null || !(missing.key in Object(response))) return;

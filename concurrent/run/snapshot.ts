@@ -30,15 +30,22 @@ export function snapshotOf(values: unknown, last: Snapshot | undefined): Snapsho
   return copied(values, last, []) as Snapshot;
 }
 
-/** The variables that are undefined, or have an undefined entry. */
-export function undefinedIn(values: Snapshot | undefined): readonly string[] {
-  if (values === undefined) return ['the whole state'];
-  return Object.keys(values).filter((name) => {
-    const value = values[name];
-    if (typeof value !== 'object') return value === undefined;
-    if (Array.isArray(value)) return value.includes(undefined);
-    return (types.isMap(value) ? [...value.values()] : Object.values(value!)).includes(undefined);
-  });
+/** Where a state is undefined: as a whole, in a variable, or in its entry for an argument. */
+export type Hole = readonly [variable?: string, argument?: unknown];
+
+export function holesIn(values: Snapshot | undefined): readonly Hole[] {
+  if (values === undefined) return [[]];
+  const holes: Hole[] = [];
+  for (const [name, value] of Object.entries(values)) {
+    if (value === undefined) holes.push([name]);
+    else if (Array.isArray(value)) {
+      for (let at = 0; at < value.length; at++)
+        if (value[at] === undefined) holes.push([name, at + 1]);
+    } else if (typeof value === 'object')
+      for (const [key, entry] of types.isMap(value) ? value : Object.entries(value!))
+        if (entry === undefined) holes.push([name, key]);
+  }
+  return holes;
 }
 
 export function remarksOnUndefined(names: ReadonlySet<string>): readonly string[] {

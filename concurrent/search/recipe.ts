@@ -3,30 +3,39 @@
  * again, from the test's current generators and within its current limits, so no recipe gives a run that the test does not allow.
  */
 import type { Test } from '../options.ts';
+import type { Variation } from '../run/events.ts';
 
 type Pair = readonly [number, number];
 
 /** A method, and the origin of each argument (programs.ts). */
 export type DrawnCall = readonly [type: string, origins: Readonly<Record<string, Pair>>];
 
-/** The arguments of `randomChooser`. */
+/** The arguments of `randomChooser`, or with `variation` those of `variedChooser`. */
 export interface RandomSchedule {
   /** A seed, and how many of its numbers were used before the run. */
   readonly stream: Pair;
   readonly lengths: Pair;
   readonly owedFaults: readonly string[];
   readonly hasTicks: boolean;
+  readonly variation?: Variation;
+  /** The steps after which a chooser with another seed takes over, each with that seed. */
+  readonly forks?: readonly Pair[];
+}
+
+interface GuidedSchedule {
+  readonly phases: readonly number[];
+  readonly cuts?: readonly number[];
 }
 
 export interface Recipe {
   readonly seed: number;
   readonly clients: readonly (readonly DrawnCall[])[];
-  readonly schedule: RandomSchedule | { readonly phases: readonly number[] };
+  readonly schedule: RandomSchedule | GuidedSchedule;
 }
 
 /** Leaves out the calls that the test no longer makes. Undefined if none remains, or if the run needs another strategy. */
 export function fitted(recipe: Recipe, test: Test): Recipe | undefined {
-  const { calls = {}, strategy } = test;
+  const { calls = {}, strategy, earlyTimersMax, microtasks } = test;
   const { clientsMax, callsMax } = limitsOf(test);
   const isMade = ([type, origins]: DrawnCall): boolean =>
     Object.hasOwn(calls, type) &&
@@ -36,6 +45,9 @@ export function fitted(recipe: Recipe, test: Test): Recipe | undefined {
     .filter(({ length }) => length > 0)
     .slice(0, clientsMax);
   if (clients.length === 0 || ('phases' in recipe.schedule && strategy !== 'guided'))
+    return undefined;
+  const { variation } = recipe.schedule as Partial<RandomSchedule>;
+  if (variation === 'delay' ? earlyTimersMax === 0 : variation === 'turns' && microtasks === false)
     return undefined;
   return { ...recipe, clients };
 }

@@ -25,8 +25,8 @@ interface Candidate {
   readonly isSimpler?: boolean;
 }
 
-/** A timer, a fault of a host, or a recovery. */
-const isOfNoCall = ({ label }: Step): boolean => /^[tfr]/.test(label);
+/** A timer, a delay, a fault of a host, or a recovery. */
+const isOfNoCall = ({ label }: Step): boolean => /^[tdfr]/.test(label);
 
 /** The id of the call that a step belongs to, or NaN. */
 const callOf = (step: Step): number =>
@@ -80,6 +80,11 @@ function* candidates(test: Test, { program, recording }: Trial): Generator<Candi
     yield { program: { ...program, hasTicks: false }, chooser: planChooser(plan), isSimpler: true };
   if (recording.stepCost > 1) yield* smallerRuns(test, program, recording);
   for (const simpler of simplerPlans(plan)) yield { program, chooser: planChooser(simpler) };
+  for (const [at, { label }] of plan.entries()) {
+    if (!/^d[2-9]/.test(label)) continue;
+    const shorter = plan.with(at, { label: `d${Number(label.slice(1)) - 1}` });
+    yield { program, chooser: planChooser(shorter), isSimpler: true };
+  }
   if (test.scenario === undefined)
     for (const merged of fewerClients(program, recording.steps))
       yield { program: merged, chooser: planChooser(plan) };

@@ -4,7 +4,7 @@ import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { allFaults } from '../check-options.ts';
 import { copy } from '../data.ts';
 import type { Test } from '../options.ts';
-import type { Argument, Call, Program, Step } from '../run/events.ts';
+import type { Argument, Call, Program, Step, Variation } from '../run/events.ts';
 import type { Recording } from '../run/recording.ts';
 import { signaturesOf, valueAt } from './programs.ts';
 import { planOf } from './trial.ts';
@@ -42,16 +42,24 @@ function storeStep({ label, fault, gap }: Step): string {
 
 /** Version 2 differs only for hosts and databases. Version 3 is a guided run. */
 export function toToken(
-  { clients, seed, hasTicks, hasFirstSteps, isGuided, startsToday }: Program,
+  { clients, seed, hasTicks, hasFirstSteps, isGuided, startsToday, variation }: Program,
   recording: Recording,
 ): string {
   const version = isGuided ? 3 : recording.stepCost > 1 && !hasFirstSteps ? 2 : 1;
+  // The other variations are in the plan.
+  const settings = /timers|callbacks|late/.test(variation ?? '')
+    ? [hasTicks === true, startsToday === true, variation]
+    : startsToday
+      ? [hasTicks === true, true]
+      : version >= 2 && hasTicks
+        ? [true]
+        : [];
   const stored = [
     version,
     seed,
     clients.map((calls) => calls.map(storeCall)),
     planOf(recording).map(storeStep).join(''),
-    ...(startsToday ? [hasTicks === true, true] : version >= 2 && hasTicks ? [true] : []),
+    ...settings,
   ];
   // Builds of zlib find different repetitions. Without that search, a run has the same token in each.
   const options = { strategy: constants.Z_HUFFMAN_ONLY };
@@ -81,13 +89,14 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
     const text = inflateRawSync(Buffer.from(token, 'base64url'), {
       maxOutputLength: bytesMax,
     }).toString();
-    const [given, seed, clients, steps, hasTicks = false, startsToday = false]: [
+    const [given, seed, clients, steps, hasTicks = false, startsToday = false, variation]: [
       number,
       number,
       StoredCall[][],
       string,
       boolean?,
       boolean?,
+      Variation?,
     ] = JSON.parse(text);
     if (![1, 2, 3].includes(given)) throw new Error('it has another version');
     const plan = [...steps.matchAll(/([a-z][\d.]*)(?:!(\d))?(?:\+(\d))?/g)].map(
@@ -102,6 +111,7 @@ export function fromToken(test: Test, token: string): { program: Program; plan: 
         seed,
         hasTicks,
         startsToday,
+        variation,
         hasFirstSteps: given === 1,
         isGuided: given === 3,
         clients: clients.map((calls) => calls.map((call) => readCall(test, call))),

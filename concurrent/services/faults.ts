@@ -5,8 +5,8 @@ import { noCall } from '../control/control.ts';
 import { causesOf, errorText } from '../data.ts';
 import { uncaught } from '../finding.ts';
 import type { HostFault, Test } from '../options.ts';
-import { mistakes } from '../run/clients.ts';
 import type { Event } from '../run/events.ts';
+import { mistakes } from '../run/outcomes.ts';
 import { faultName } from '../run/recording.ts';
 import type { Connection } from './connection.ts';
 import { type DatagramFaults, isDatagramFault } from './datagram-faults.ts';
@@ -37,6 +37,8 @@ const restartMillis = [100, 1000, 10_000, 60_000, 300_000];
 
 export class Faults {
   readonly targets: Target[] = [];
+  /** Whether the test itself has injected a fault or sent a signal, whose effects it may intend. */
+  isScripted = false;
   readonly #world: World;
   readonly #network: Network;
   readonly #sockets: Sockets;
@@ -70,6 +72,10 @@ export class Faults {
     return this.targets.find(
       (one) => this.#recovering.has(one) || one.host?.isStarting || one.host?.willRestart,
     )?.machine.name;
+  }
+
+  get hasStoppedHost(): boolean {
+    return this.targets.some(({ host }) => host?.isRunning === false);
   }
 
   get hasOutage(): boolean {
@@ -114,6 +120,8 @@ export class Faults {
   ): readonly Target[] {
     const { recording, scheduler } = this.#world.parts;
     this.#hasInjected = true;
+    this.isScripted ||= !isScheduled;
+    scheduler.noteFault();
     this.#exits.clear();
     if (isDatagramFault(fault)) {
       this.#datagrams.add(target.machine, fault, isScheduled);
@@ -156,6 +164,7 @@ export class Faults {
   /** A service that shuts down refuses connections, as one that has crashed does. */
   onSignal(process: Process): void {
     this.#hasInjected = true;
+    this.isScripted = true;
     process.isSignalled = true;
   }
 

@@ -106,6 +106,7 @@ export class Services implements Simulation {
   readonly #bridges: Bridge[] = [];
   /** The named databases of each server. */
   readonly #named = new Map<string, Set<string>>();
+  #hasFunction = false;
 
   constructor(parts: RunParts, requests: Requests, test: Test) {
     this.world = new World(parts, requests);
@@ -168,6 +169,8 @@ export class Services implements Simulation {
     this.faults.add(target);
     this.#disks.set(host, disk);
     this.world.parts.recording.hasPeers = this.#disks.size > 1;
+    this.#hasFunction ||= typeof main === 'function';
+    this.world.parts.recording.hasOnlyPrograms = !this.#hasFunction;
     await processes.start();
     return host;
   }

@@ -2,6 +2,7 @@
 import { relative } from 'node:path';
 import { listOf } from '../../concurrent/check-options.ts';
 import type { Test } from '../../concurrent/options.ts';
+import { allVariations, type Variation } from '../../concurrent/run/events.ts';
 import { fitted, type Recipe } from '../../concurrent/search/recipe.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -23,20 +24,26 @@ const pairOf =
   (first: Check, second = first): Check =>
   (data) =>
     Array.isArray(data) && data.length === 2 && first(data[0]) && second(data[1]);
+const optional =
+  (check: Check): Check =>
+  (data) =>
+    data === undefined || check(data);
 const withFields =
   (fields: Readonly<Record<string, Check>>): Check =>
   (data) =>
-    Object.keys(Object(data)).length === Object.keys(fields).length &&
+    Object.keys(Object(data)).every((name) => Object.hasOwn(fields, name)) &&
     Object.entries(fields).every(([name, check]) => check(Object(data)[name]));
 
 const areOrigins: Check = (data) =>
   typeof data === 'object' && data !== null && Object.values(data).every(pairOf(isNatural));
-const isGuided = withFields({ phases: listOf(isNatural) });
+const isGuided = withFields({ phases: listOf(isNatural), cuts: optional(listOf(isNatural)) });
 const isRandom = withFields({
   stream: pairOf(isNatural),
   lengths: pairOf(Number.isFinite),
   owedFaults: listOf(isString),
   hasTicks: (data) => typeof data === 'boolean',
+  variation: optional((data) => allVariations.includes(data as Variation)),
+  forks: optional(listOf(pairOf(isNatural))),
 });
 const areRecipes = listOf(
   withFields({

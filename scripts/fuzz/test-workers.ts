@@ -1,6 +1,7 @@
 /** `lockstep fuzz` of a test of async code. Each process checks it from a seed of its own, and the first violation ends them all. */
 import type { Result } from '../../concurrent/concurrent.ts';
 import type { Test } from '../../concurrent/options.ts';
+import { withBranches } from '../../concurrent/result.ts';
 import { seedOfProcess } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodeOf, exitCodes } from '../command/exit-codes.ts';
@@ -124,10 +125,13 @@ function merged(results: readonly Result[]): Result {
   const total = (name: 'runs' | 'steps'): number =>
     results.reduce((sum, one) => sum + one[name], 0);
   const remarks = [...new Set(results.flatMap((one) => one.remarks ?? []))];
-  return {
+  const result = {
     ...report,
     runs: total('runs'),
     steps: total('steps'),
     ...(report.verdict === 'ok' && { remarks }),
   };
+  const isUntaken = (place: string): boolean =>
+    results.every(({ neverRan }) => neverRan?.includes(place) ?? true);
+  return report.neverRan ? withBranches(result, report.neverRan.filter(isUntaken)) : result;
 }

@@ -246,7 +246,7 @@ describe('driveBySpec', () => {
   });
 });
 
-test('an ok says if the object could not have failed', async () => {
+test('an object that could not have failed is vacuous, or a remark beside another requirement', async () => {
   const create = (env: Env) => {
     const rows = new Map<string, number>();
     const get = async (key: string) => rows.get(key) ?? null;
@@ -259,7 +259,9 @@ test('an ok says if the object could not have failed', async () => {
     put = (key: string, value: number) => void this.rows.set(key, value);
   };
   for (const object of [asStore.object, Store]) {
-    expect(await check({ create, object, calls: { put: asStore.calls.put } })).toMatchObject({
+    const writing = { create, object, calls: { put: asStore.calls.put } };
+    expect(summary(await check(writing))).toMatch(/^\[vacuous].*read after writing/);
+    expect(await check({ ...writing, atEnd: () => true })).toMatchObject({
       verdict: 'ok',
       remarks: [expect.stringContaining('could not have failed')],
     });

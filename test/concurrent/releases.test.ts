@@ -16,16 +16,32 @@ import { isNightly } from '../effort.ts';
 /** It lists source files, and has no verdict. */
 const layout = 'process.test.ts: the entry does not import the TLA+ engine statically';
 
+/**
+ * A limit on steps also ended correct calls that were only long, so it is `unknown` since 33524985.
+ * The report names `recoveryMillis`, which makes such a wait a hang.
+ */
+const busyHangs = [
+  'scheduling.test.ts: a hang is found although an interval keeps firing',
+  'scheduling.test.ts: a retry loop that never ends is a hang, with a table of bounded length',
+];
+
 /** For each release that has `lockstep/concurrent`: the tests whose expectation was corrected since. */
 const releases: Readonly<Record<string, readonly string[]>> = {
   '1a9120b16ede0d2804e1562afff33c408b9b9534': [
     // It was `unknown`. A run now waits for that work.
     'control.test.ts: work on the thread pool',
+    // The breaker has a timeout that its specification lacks. The manual said that any timeout may
+    // fire before an answer, but an interval kept the search from reaching this one.
+    'known-bugs.test.ts: is fixed in opossum-4.2.0',
+    // It reads the layout of the manual. test/released.test.ts guards the exports.
+    'examples.test.ts: the manual lists exactly the exports of the entry, and each has a doc comment',
+    ...busyHangs,
     layout,
   ],
   '67767b68bdb9606be264352fcd5868264835e22b': [
     // A crash closes an idle connection, as that of a real process does.
     'hosts.test.ts: a crash stops timers and work, ends calls, and resets and refuses connections',
+    ...busyHangs,
     layout,
   ],
   '33524985ff79e74d46678e0733b355d5a1fad394': [
@@ -33,6 +49,7 @@ const releases: Readonly<Record<string, readonly string[]>> = {
     "postgres.test.ts: real time gives unknown: select age(timestamp '2001-01-01')",
     'postgres.test.ts: real time gives unknown: insert into past values (now())',
     'real-network.test.ts: Listening on b gives unknown',
+    layout,
   ],
 };
 

@@ -111,6 +111,7 @@ const ways: Record<
   faultsMax: using({ faultsMax: 0 }),
   downMax: using({ downMax: 1 }),
   isRecovering: 'it only narrows downMax',
+  sometimes: using({ sometimes: { always: () => true } }),
   knownFailures: using({ knownFailures: /another failure/ }),
   earlyTimersMax: using({ earlyTimersMax: 0 }),
   cleanup: (variant) => testOf({ cleanup() {}, ...variant }),

@@ -22,8 +22,11 @@ function capture(limit: number): Error {
 
 /** For older targets, TypeScript puts a helper for `await` into the application's own files. */
 function isOfHelper(frames: readonly string[], at: number): boolean {
-  const isExecutor = /new Promise/.test(frames[at + 1] ?? '') && /__awaiter/.test(frames[at + 2] ?? '');
-  return isExecutor || /at (Object\.)?(fulfilled|rejected|step|adopt|__awaiter) \(/.test(frames[at]!);
+  const isExecutor =
+    /new Promise/.test(frames[at + 1] ?? '') && /__awaiter/.test(frames[at + 2] ?? '');
+  return (
+    isExecutor || /at (Object\.)?(fulfilled|rejected|step|adopt|__awaiter) \(/.test(frames[at]!)
+  );
 }
 
 /** It reads the text of the stack, so the source maps of a test runner apply. */

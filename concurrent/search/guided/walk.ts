@@ -57,6 +57,8 @@ export class Walk implements Chooser {
   readonly #crashed: string[] = [];
   readonly #mix: Mix;
   readonly #script: Steps;
+  /** The steps before each phase. */
+  readonly #starts: number[] = [];
   #faultsLeft: number;
   #delaysLeft: number;
   #enabled: readonly Event[] = [];
@@ -69,11 +71,14 @@ export class Walk implements Chooser {
   #cluster!: Cluster;
   #random!: Random;
 
-  constructor({ faultsMax = 2, earlyTimersMax = 8 }: Test, { seed, phases = [] }: Program) {
+  constructor(
+    { faultsMax = 2, earlyTimersMax = 8 }: Test,
+    { seed, phases = [], cuts = [] }: Program,
+  ) {
     this.#mix = mixOf(seed);
     this.#faultsLeft = faultsMax;
     this.#delaysLeft = earlyTimersMax;
-    this.#script = this.#play(phases);
+    this.#script = this.#play(phases, cuts);
   }
 
   steer(enabled: readonly Event[], cluster: Cluster): Event | undefined {
@@ -88,12 +93,21 @@ export class Walk implements Chooser {
     return event;
   }
 
-  *#play(phases: readonly number[]): Steps {
+  /** The number of phases that had begun after so many steps. */
+  phasesUntil(steps: number): number {
+    return this.#starts.filter((start) => start < steps).length;
+  }
+
+  *#play(phases: readonly number[], cuts: readonly number[]): Steps {
     this.#hosts = [...this.#cluster.apps().keys()];
     for (const seed of phases) {
       if (this.#steps > walkStepsMax || this.#packets.inFlight.size > backlogMax) return;
       this.#random = createRandom(seed);
-      yield* this.#phase();
+      this.#starts.push(this.#steps);
+      for (const event of this.#phase()) {
+        yield event;
+        if (cuts.includes(this.#steps)) break;
+      }
     }
   }
 

@@ -163,6 +163,8 @@ export class Moves {
   /** `next` is undefined for an unlogged step. */
   #add(into: Layer, from: Candidate, taken: Taken, next: NextEvent | undefined): void {
     const { state, by, via = [] } = taken;
+    const event = this.trace.isObserved ? this.trace.events.at(from.cut.size) : undefined;
+    if (event?.permits?.(from.state, taken, next === undefined) === false) return;
     const cut = next?.cut ?? from.cut;
     const recent =
       next === undefined ? from.recent : [...from.recent.slice(1 - recentMax), next.event];

@@ -24,6 +24,7 @@ export function nearestAction(
   const steps = states.slice(0, statesMax).flatMap((from) =>
     [...spec.successors(from), ...spec.nearMisses(from)]
       .filter(({ state }) => state.some((value, i) => value !== from[i]))
+      .filter(({ action }) => action === (event.actions?.at(-1)?.name ?? action))
       .map(({ action: name, args, state }) => {
         const to = withLogged(event.after, state) ?? state;
         const wrong = differences(spec, [state, to]).length;

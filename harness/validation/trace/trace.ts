@@ -39,6 +39,12 @@ export interface TraceEvent {
   readonly readings?: () => readonly TraceEvent[];
   /** Why the specification may refuse the event although the system is correct. */
   readonly caveat?: string;
+  /** In an observed trace: whether a step may be this event, or an unlogged one before it. */
+  permits?(
+    before: State,
+    step: { readonly state: State; readonly by: readonly LoggedAction[] },
+    isUnlogged: boolean,
+  ): boolean;
 }
 
 /** An event that happened at or after `earliest` and before `latest`, and probably near `likeliest`. */

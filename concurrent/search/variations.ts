@@ -1,0 +1,235 @@
+/**
+ * Runs with something that the usual ones lack. Each kind is made only for code that it can affect.
+ * Some go beyond what a test may rely on, such as exact timers, so their failure is a remark.
+ */
+import { durationOf } from '../data.ts';
+import type { Test } from '../options.ts';
+import { allVariations, type Chooser, type Event, isFault, type Variation } from '../run/events.ts';
+import type { Recording } from '../run/recording.ts';
+import { excerpt } from '../services/world.ts';
+import { inTurns, randomChooser } from './choosers.ts';
+import { among } from './programs.ts';
+import { shrink } from './shrink.ts';
+import { toToken } from './token.ts';
+import type { Attempt, Trial } from './trial.ts';
+
+/** The longest delay has 10^9 ms, which is 12 days. */
+const longestDelay = 9;
+/** The limit on the runs of the kinds that depend little on the schedule. */
+const fewRuns = 10;
+/** The numbers of requests that an outage may strike. */
+const outageLengths = [3, 5, 10, 25];
+/** The limit on the places at which a delay is tried without a race. */
+const placesMax = 30;
+
+const isWaiting = ({ kind }: Event): boolean => kind === 'effect' || kind === 'answer';
+
+/** One call waits long for one event, and the others then overtake it. The run has no fault. */
+function delaying(random: () => number, test: Test, length: number, longest: number): Chooser {
+  const inner = randomChooser(random, { ...test, faultsMax: 0 });
+  const exponent = random() < 0.6 ? longest : 1 + Math.floor(random() * longest);
+  const prefersWork = random() < 0.7;
+  const isSerial = random() < 0.7;
+  let stepsLeft = random() * length * (prefersWork ? 1 : 0.5);
+  let held: Event | undefined;
+  return {
+    gap: () => undefined,
+    delay(enabled) {
+      if (held !== undefined) return undefined;
+      const work = prefersWork && random() < 0.6 ? enabled.find((one) => one.isWork) : undefined;
+      if (work === undefined && --stepsLeft > 0) return undefined;
+      held = work ?? among(random, enabled.filter(isWaiting)) ?? enabled[0];
+      return exponent;
+    },
+    pick(enabled, isWithinTurn) {
+      const others = enabled.filter(
+        (one) => one !== held && (isWaiting(one) || one.kind === 'start'),
+      );
+      const begun = isSerial && held === undefined ? others.filter(isWaiting) : [];
+      const timer = enabled.find(({ label, isRare }) => label === 't' && !isRare);
+      if (others.length > 0) return inner.pick(begun.length > 0 ? begun : others, isWithinTurn);
+      return { event: timer !== undefined && random() < 0.9 ? timer : enabled[0]! };
+    },
+  };
+}
+
+/** A fault of a wrapped dependency strikes its next requests too. Half of these runs have no race. */
+function failing(random: () => number, test: Test, length: number): Chooser {
+  const inner = randomChooser(random, { ...test, faultsMax: 1 }, length);
+  const isSerial = random() < 0.5;
+  let left = Math.min(among(random, outageLengths), test.faultsMax ?? Infinity) - 1;
+  let first: ReturnType<Chooser['pick']>;
+  return {
+    gap: () => undefined,
+    pick(enabled, isWithinTurn) {
+      const begun = isSerial && enabled.some(isWaiting);
+      const choice = inner.pick(begun ? enabled.filter(isWaiting) : enabled, isWithinTurn)!;
+      if (choice.fault !== undefined) first = choice;
+      else if (first && choice.event.faults === first.event.faults && left-- > 0)
+        return { event: choice.event, fault: first.fault };
+      return choice;
+    },
+  };
+}
+
+/** `length`: the expected steps. `longest`: the exponent of the longest delay. */
+export function variedChooser(
+  variation: Variation,
+  random: () => number,
+  test: Test,
+  [length, longest]: readonly [number, number],
+): Chooser {
+  if (variation === 'delay') return delaying(random, test, length, longest);
+  if (variation === 'outage') return failing(random, test, length);
+  const chooser = randomChooser(random, test, length);
+  return variation === 'turns' ? { ...chooser, joins: () => random() < 0.8 } : chooser;
+}
+
+function delayOf({ steps }: Recording): number | undefined {
+  const step = steps.find(({ label }) => label.startsWith('d'));
+  return step && Number(step.label.slice(1));
+}
+
+/** What a report says of the variation that a run had. */
+export function describeVariation({ program, recording }: Trial): string | undefined {
+  if (delayOf(recording) !== undefined)
+    return 'The code reads a clock, so any step may take long. earlyTimersMax: 0 switches such delays off.';
+  if (program.variation === 'timers')
+    return 'In this run timers fire up to 1 ms early or 4 ms late by the clock, as they do on Node.';
+  if (program.variation === 'callbacks')
+    return 'In this run calls start in a callback of the event loop, where nextTick precedes promises.';
+  return undefined;
+}
+
+export class Variations {
+  /** The exponent of the longest delay that the test can tell from a bug. */
+  longest = longestDelay;
+  /** For each kind, the condition under which a run failed without counting, and that run. */
+  readonly #failures = new Map<Variation, { readonly condition: string; readonly trial: Trial }>();
+  readonly #test: Test;
+  readonly #runs = new Map<Variation, number>();
+
+  constructor(test: Test) {
+    this.#test = test;
+  }
+
+  /** Learns from a run which kinds can affect the code. */
+  add({ uses, steps }: Recording): void {
+    const { earlyTimersMax, microtasks, faultsMax = Infinity } = this.#test;
+    const applies: Record<Variation, boolean> = {
+      delay: uses.has('clock') && earlyTimersMax !== 0,
+      outage: faultsMax > 0 && steps.some(({ fault }) => fault !== undefined),
+      turns: uses.has('timer') && microtasks !== false,
+      timers: uses.has('clock') && uses.has('timer'),
+      callbacks: uses.has('nextTick'),
+      late: uses.has('late timer'),
+    };
+    for (const kind of allVariations)
+      if (applies[kind] && !this.#runs.has(kind)) this.#runs.set(kind, 0);
+  }
+
+  /** The kind of the next varied run, if any applies. Delays get three shares. */
+  next(): Variation | undefined {
+    const open = [...this.#runs].filter(([kind, runs]) =>
+      kind === 'delay'
+        ? this.longest > 0
+        : !this.#failures.has(kind) && (runs < fewRuns || !/callbacks|late/.test(kind)),
+    );
+    const load = ([kind, runs]: [Variation, number]): number => runs / (kind === 'delay' ? 3 : 1);
+    const [[kind, runs = 0] = []] = open.sort((a, b) => load(a) - load(b));
+    if (kind !== undefined) this.#runs.set(kind, runs + 1);
+    return kind;
+  }
+
+  /** Returns the trial as it counts: without its finding or doubt, if that is only worth a remark. */
+  async judged(trial: Trial, attempt: Attempt): Promise<Trial> {
+    const { program, recording } = trial;
+    const finding = trial.finding ?? recording.doubt;
+    if (program.variation === undefined || finding === undefined) return trial;
+    const condition = await this.#conditionOf({ ...trial, finding }, attempt);
+    if (condition === undefined) return trial;
+    this.#failures.set(program.variation, { condition, trial: { ...trial, finding } });
+    this.longest = Math.min(this.longest, (delayOf(recording) ?? Infinity) - 1);
+    recording.doubt = undefined;
+    return { ...trial, finding: undefined };
+  }
+
+  /** One for each kind whose failure did not count. Its token gives the whole report. */
+  async remarks(attempt: Attempt): Promise<readonly string[]> {
+    const remarks: string[] = [];
+    for (const { condition, trial } of this.#failures.values()) {
+      const fails = trial.finding!.verdict === 'violation';
+      const shrinks = fails && trial.recording.stepCost === 1 && this.#test.shrink !== false;
+      const { program, recording, finding } = shrinks
+        ? await shrink(this.#test, trial, attempt)
+        : trial;
+      const [reason = ''] = finding!.explain().split('\n');
+      const faults = recording.steps.filter(isFault).length;
+      const advice =
+        program.variation === 'outage' ? ` To search such runs, set faultsMax: ${faults}.` : '';
+      remarks.push(
+        `The test ${fails ? 'fails' : 'is undecided'} ${condition}: ${excerpt(reason, 160).replace(/[.:]?$/, '.')} To see that run, add replay: '${toToken(program, recording)}'.${advice}`,
+      );
+    }
+    return remarks;
+  }
+
+  /** Undefined if the failure counts. */
+  async #conditionOf(trial: Trial, attempt: Attempt): Promise<string | undefined> {
+    const { program, recording, finding } = trial;
+    const { verdict, kind } = finding!;
+    const exponent = delayOf(recording);
+    const faults = recording.steps.filter(isFault).length;
+    if (exponent !== undefined) {
+      const isRace =
+        verdict === 'violation' &&
+        kind !== 'unexpected error' &&
+        !(await failsWithoutRace(trial, exponent, attempt));
+      return isRace
+        ? undefined
+        : `after a delay of ${durationOf(10 ** exponent)}, as when something expires`;
+    }
+    switch (program.variation) {
+      case 'outage':
+        return faults > (this.#test.faultsMax ?? 2)
+          ? 'in an outage that is longer than faultsMax'
+          : undefined;
+      case 'timers':
+        return 'if timers fire a little early or late, as they do on Node';
+      case 'callbacks':
+        return 'if a call starts in a callback of the event loop';
+      case 'late':
+        return /^(error in a timer|unhandled|uncaught)/.test(kind)
+          ? undefined
+          : 'if its timers go on long after the last call';
+      default:
+        // A scenario's own assertions may hold only between turns.
+        return verdict === 'unknown' || (this.#test.scenario && kind.startsWith('assert'))
+          ? 'if calls share a turn'
+          : undefined;
+    }
+  }
+}
+
+/** Whether the same delay breaks the calls one at a time, as it does if a token or an entry expires. */
+async function failsWithoutRace(
+  { program, recording }: Trial,
+  exponent: number,
+  attempt: Attempt,
+): Promise<boolean> {
+  const { steps } = (await attempt(program, inTurns(recording.steps))).recording;
+  const places = [...steps.entries()].filter(([, { label }]) => !label.startsWith('t'));
+  const isStart = ([, { label }]: (typeof places)[number]): boolean => label.startsWith('s');
+  const stride = Math.ceil(places.length / placesMax);
+  const tried = [
+    ...places.filter(isStart),
+    ...places.filter((one, at) => !isStart(one) && at % stride === 0),
+  ];
+  for (const [place] of tried) {
+    let step = 0;
+    const delay = (): number | undefined => (step++ === place ? exponent : undefined);
+    const { finding } = await attempt(program, { ...inTurns(recording.steps), delay });
+    if (finding?.verdict === 'violation') return true;
+  }
+  return false;
+}

@@ -1,0 +1,155 @@
+/** An error is a result: a fault excuses it only for a while, and a refusal must be due. */
+import http from 'node:http';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import type { Env } from '../../concurrent/concurrent.ts';
+import { check, sleep, summary } from './support.ts';
+
+const faults = ['error before effect'] as const;
+
+/** Loads its settings once. After a failure it tries again when `retryMillis` have passed. */
+const settings = (retryMillis: number) => (env: Env) => {
+  const load = env.wrap('load', async () => 'on', { faults });
+  let loading: Promise<string> | undefined;
+  let failedAt = Infinity;
+  const read = (): Promise<string> => {
+    if (Date.now() - failedAt >= retryMillis) [loading, failedAt] = [undefined, Infinity];
+    loading ??= load().catch((error) => {
+      failedAt = Date.now();
+      throw error;
+    });
+    return loading;
+  };
+  return { read };
+};
+
+describe('after the faults have ended', () => {
+  const calls = { read: {} };
+
+  test('a failure that lasts is a violation, and replays', async () => {
+    const options = { create: settings(Infinity), calls };
+    const { story, token = '' } = await check(options);
+    expect(story).toMatch(/FAULT.*No recovery.*injected error.*indeterminate/s);
+    expect((await check({ ...options, replay: token })).story).toBe(story);
+  });
+
+  test('one that ends within an hour is none', async () => {
+    expect(summary(await check({ create: settings(3_600_000), calls }))).toBe('[ok]');
+  });
+
+  test('one that the test declares is a remark', async () => {
+    const result = await check({ create: settings(Infinity), calls, indeterminate: /injected/ });
+    expect(result.remarks?.join()).toContain('within a day');
+  });
+
+  test.each([
+    [false, /^\[violation].*No recovery.*busy/s],
+    [true, /^\[ok]/],
+  ])('a lock must not stay busy (released: %s)', async (isReleased, report) => {
+    const create = (env: Env) => {
+      const job = env.wrap('job', async () => {}, { faults });
+      let isBusy = false;
+      const release = (): void => {
+        isBusy = false;
+      };
+      const run = async (): Promise<void> => {
+        if (isBusy) throw new Error('busy');
+        isBusy = true;
+        await (isReleased ? job().finally(release) : job().then(release));
+      };
+      return { run };
+    };
+    const options = { create, calls: { run: {} }, refusals: /busy/, runs: 200 };
+    expect(summary(await check(options))).toMatch(report);
+  });
+
+  test('a refusal may last because a deposit failed', async () => {
+    const create = (env: Env) => {
+      let balance = 0;
+      const deposit = env.wrap('deposit', async () => void balance++, { faults });
+      const withdraw = async (): Promise<void> => {
+        if (balance === 0) throw new Error('not covered');
+        balance--;
+      };
+      return { deposit, withdraw };
+    };
+    const calls = { deposit: {}, withdraw: {} };
+    expect(summary(await check({ create, calls, refusals: /covered/, runs: 200 }))).toBe('[ok]');
+  });
+});
+
+class Seats {
+  free = 3;
+  book(count: number): boolean {
+    if (count > this.free) throw new Error(`only ${this.free} are free`);
+    this.free -= count;
+    return true;
+  }
+}
+
+/** `undoes`: it takes the seats first, and returns them if there were too few. */
+const seats = (way: 'undoes' | 'checks' | 'sheds') => (env: Env) => {
+  const row = new Seats();
+  const db = env.wrap('db', {
+    add: async (count: number) => (row.free += count),
+    book: async (count: number) => row.book(count),
+  });
+  let open = 0;
+  const book = async (count: number): Promise<boolean> => {
+    if (way === 'sheds' && open > 0) throw new Error('too many bookings are open');
+    open++;
+    if (way !== 'undoes') return db.book(count).finally(() => open--);
+    if ((await db.add(-count)) >= 0) return true;
+    throw new Error(`only ${Math.abs(await db.add(count))} are free`);
+  };
+  return { book };
+};
+
+describe.each([Seats, 'serial'])('a refusal under %s', (object) => {
+  const options = { calls: { book: { count: fc.constantFrom(1, 9) } }, refusals: /free|open/, object };
+
+  test('must be due where it occurs', async () => {
+    expect((await check({ ...options, create: seats('undoes') })).verdict).toBe('violation');
+    expect(summary(await check({ ...options, create: seats('checks') }))).toBe('[ok]');
+  });
+
+  test('only has to have no effect if the object never gives it, and the ok says so', async () => {
+    const { remarks } = await check({ ...options, create: seats('sheds') });
+    expect(remarks?.join()).toMatch(/refused with "too many bookings are open".*not checked/);
+  });
+});
+
+describe('an HTTP status', () => {
+  const counting = (result: (response: Response) => unknown) => async (env: Env) => {
+    let count = 0;
+    const increase = env.wrap('increase', async () => ++count);
+    const handle: http.RequestListener = async (_, response) => {
+      const value = await Promise.race([increase(), sleep(30_000)]);
+      response.writeHead(value ? 200 : 408).end(String(value));
+    };
+    await env.host('api', () => http.createServer(handle).listen(80));
+    return { hit: () => fetch('http://api/').then(result) };
+  };
+  const options = { calls: { hit: {} }, clients: 2, callsMax: 1, runs: 30, shrink: false };
+
+  test('of a timeout after a delay is indeterminate', async () => {
+    const create = counting((response) => response.text());
+    const result = await check({ ...options, create, object: 'serial' });
+    expect(summary(result)).toBe('[ok]');
+    expect(result.remarks?.join()).toContain('the status 408');
+  });
+
+  test('excuses no result that hides it', async () => {
+    const object = class {
+      count = 0;
+      hit = () => ++this.count;
+    };
+    const create = counting(async (response) => (response.ok ? response.json() : 0));
+    expect((await check({ ...options, create, object })).kind).toBe('not linearizable');
+  });
+
+  test('is no data to compare while it is inside a Response', async () => {
+    const result = await check({ ...options, create: counting((same) => same), object: 'serial' });
+    expect(summary(result)).toMatch(/^\[vacuous].*returns a Response/s);
+  });
+});

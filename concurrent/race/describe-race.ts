@@ -1,6 +1,6 @@
 /** Turns a failed run into a finding: plain data, without a credential. */
 import { shortened } from '../services/databases/sql-text.ts';
-import { isError } from './oracle.ts';
+
 import type { Failure } from './pair.ts';
 import type { Place } from './protocol.ts';
 import { redact, redactRow } from './secrets.ts';
@@ -45,7 +45,7 @@ export function nameOf([one, other]: readonly [Member, Member]): string {
 const tablesOf = ({ rows }: Pick<Race, 'rows'>): readonly string[] =>
   [...new Set(rows.map(({ table }) => table))].sort();
 
-function adviceFor(rows: readonly RaceRow[], { statuses, sent }: Failure, server: string): string {
+function adviceFor(rows: readonly RaceRow[], { errors, sent }: Failure, server: string): string {
   const lock =
     server === 'MongoDB'
       ? 'let an atomic update of one document decide (findOneAndUpdate, findOneAndDelete)'
@@ -61,7 +61,7 @@ function adviceFor(rows: readonly RaceRow[], { statuses, sent }: Failure, server
     sent.some(({ held: { statement } }) => !statement.mayWrite && mentions(statement.text!, table));
   const doubled = tablesOf({ rows }).filter(isInsertedByBoth);
   const checked = doubled.filter(isRead);
-  if (statuses.some(isError))
+  if (errors.includes(true))
     return 'A request failed, and left some of its writes.\nA transaction around them usually closes this.';
   if (checked.length > 0 && rows.every(({ table }) => doubled.includes(table)))
     return `A unique index on ${checked.join(' or ')} usually closes this.\nIf no columns are unique, ${lock}.`;

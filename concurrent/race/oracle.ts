@@ -1,6 +1,6 @@
 /**
  * Presents the runs of a pair to `Serial`, which compares their rows. Statuses are left out of the
- * comparison. A request with an error status may be missing from the order, if it left no rows.
+ * comparison. A request that answers with an error may be missing from the order, if it left no rows.
  */
 import type { Operation } from '../../harness/consistency/history.ts';
 import type { Finding } from '../finding.ts';
@@ -16,8 +16,6 @@ export type PlaySerial = (order: readonly Side[], marksSequences: boolean) => Pr
 const markedSeed = 2;
 /** Above the seeds of `Serial`'s own repeats, so that each run gets a repeat that is made after it. */
 const firstSeed = 100;
-
-export const isError = (status: number): boolean => status >= 400 || status === 0;
 
 export class Oracle {
   readonly #serial: Serial;
@@ -42,10 +40,10 @@ export class Oracle {
 
   /** Undefined if some serial order leaves these rows. */
   async check(
-    statuses: readonly number[],
+    errors: readonly boolean[],
     tables: Tables,
   ): Promise<(Finding & { readonly surplus?: Surplus }) | undefined> {
-    const actual = this.#recording([0, 1], statuses, tables);
+    const actual = this.#recording([0, 1], errors, tables);
     actual.seed = this.#seed++;
     return (await this.#serial.check(actual)) ?? actual.doubt;
   }
@@ -59,11 +57,11 @@ export class Oracle {
     }
   }
 
-  #recording(order: readonly Side[], statuses: readonly number[], tables: Tables): Recording {
+  #recording(order: readonly Side[], errors: readonly boolean[], tables: Tables): Recording {
     const recording = new Recording(false);
     for (const [at, side] of order.entries()) {
       const input: Input = { type: String(this.#areTwins ? 0 : side) };
-      const ending: Pick<Operation, 'outcome' | 'return'> = isError(statuses[at] ?? 200)
+      const ending: Pick<Operation, 'outcome' | 'return'> = errors[at]
         ? { outcome: 'info', return: Infinity }
         : { outcome: 'ok', return: 1 };
       recording.history.push({ process: `c${side + 1}`, input, invoke: 0, ...ending });

@@ -80,7 +80,7 @@ export class Pair {
     const odd = new Set<string>();
     let doubt: string | undefined;
     for (const schedule of schedulesFor(writes, this.#areTwins)) {
-      const { failure, statuses, tables } = await this.#try({ ...plan, schedule });
+      const { failure, statuses, errors, tables } = await this.#try({ ...plan, schedule });
       onRun();
       if (failure === undefined) {
         if (!usual.includes(this.#show(statuses))) odd.add(this.#show(statuses));
@@ -90,7 +90,7 @@ export class Pair {
       if (confirmed !== undefined) return { failure: confirmed, oddStatuses: [] };
       // A time in whole seconds is known to be generated only once serial runs have differed in it.
       await sleep(1000);
-      if ((await this.#oracle.check(statuses, tables)) === undefined) continue;
+      if ((await this.#oracle.check(errors, tables)) === undefined) continue;
       doubt = 'one run left rows that no serial order gives, but it did not repeat';
     }
     await this.#requireSteady();
@@ -126,7 +126,7 @@ export class Pair {
   async #try(plan: Plan): Promise<Outcome & { readonly failure?: Failure }> {
     const played = await this.#play(plan, false);
     this.runs++;
-    const finding = await this.#oracle.check(played.statuses, played.tables);
+    const finding = await this.#oracle.check(played.errors, played.tables);
     if (finding === undefined) return played;
     if (finding.surplus === undefined)
       throw new Refusal('the same requests, one at a time, leave different rows each time');

@@ -51,11 +51,17 @@ export interface Repetition {
   readonly run: number;
 }
 
+export interface Reply {
+  /** 0 if the application has closed the connection instead. */
+  readonly status: number;
+  /** By its status, or by a list of errors in its body, as in GraphQL. */
+  readonly isError: boolean;
+}
+
 export interface AgentMethods {
   /** Stops or continues the timers and new requests of the process. */
   pause(isPaused: boolean): void;
-  /** Resolves with the status. */
-  repeat(repetition: Repetition): Promise<number>;
+  repeat(repetition: Repetition): Promise<Reply>;
   /** Resolves when the process has handled what it was sent, and the request's short timers. */
   settle(id: string): Promise<Effects>;
   /** The application's lines that a traced repetition ran last, innermost first. */

@@ -53,6 +53,8 @@ export interface Sent {
 
 export interface Played {
   readonly statuses: readonly number[];
+  /** Whether each request has answered with an error. */
+  readonly errors: readonly boolean[];
   readonly sent: readonly Sent[];
   /** The longest time that the application took between two statements. */
   readonly pauseMillis: number;
@@ -68,6 +70,7 @@ interface Request {
   /** Its process had nothing more to do for it after its last statement. */
   isSettled: boolean;
   status?: number;
+  isError?: boolean;
 }
 
 let count = 0;
@@ -113,7 +116,8 @@ export class Run {
       if (this.#links().some(({ wire }) => wire.isInTransaction))
         throw new Refusal('a repetition leaves a transaction open');
       const statuses = this.#requests.map(({ status }) => status!);
-      return { statuses, sent: this.#sent, pauseMillis: this.#pauseMillis };
+      const errors = this.#requests.map(({ isError }) => isError!);
+      return { statuses, errors, sent: this.#sent, pauseMillis: this.#pauseMillis };
     } catch (error) {
       await this.#drain();
       throw error;
@@ -163,7 +167,7 @@ export class Run {
       run: this.#number,
     })
       .then(
-        (status) => Object.assign(request, { status, isStalled: false }),
+        (reply) => Object.assign(request, reply, { isStalled: false }),
         (error) => {
           this.#isProcessGone = true;
           this.#failure = error.message;

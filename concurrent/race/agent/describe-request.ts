@@ -24,6 +24,12 @@ export function routeOf(method: string, url: string, routed: Routed): string {
   return `${method} ${[...named, ...known].join('/') || '/'}`;
 }
 
+/** All of GraphQL has one path, so its mutations are told apart by their first field. */
+export function mutationOf(body: Buffer): string {
+  const mutation = /"query":\s*"(?:\s|\\n)*mutation\b[^{]*\{(?:\s|\\[nt])*(\w+)/;
+  return mutation.exec(body.toString('utf8', 0, 10_000))?.[1]?.replace(/^/, ' ') ?? '';
+}
+
 export function secretsOf(
   { headers }: IncomingMessage,
   url: string,

@@ -1,6 +1,6 @@
 /** Sends a recorded request again, through a socket in memory, so its server need not listen. */
 import https from 'node:https';
-import type { Repetition } from '../protocol.ts';
+import type { Repetition, Reply } from '../protocol.ts';
 import { isSecretName } from '../secrets.ts';
 import { messageOf } from './http-calls.ts';
 import { memorySocket } from './memory-socket.ts';
@@ -21,8 +21,7 @@ function dropOutputOfRepetitions(): void {
   isOutputPatched = true;
 }
 
-/** Resolves with the status, or with 0 if the application closes the connection instead. */
-export function repeat({ id, of, beside, path, isTraced, run }: Repetition): Promise<number> {
+export function repeat({ id, of, beside, path, isTraced, run }: Repetition): Promise<Reply> {
   const request = recorded.get(of)!;
   const host = recorded.get(beside)!;
   const work = newWork(id, request.work);
@@ -36,13 +35,21 @@ export function repeat({ id, of, beside, path, isTraced, run }: Repetition): Pro
   // Each run comes from a loopback address of its own, and so does not use up the suite's quota.
   const remoteAddress = `127.1.${(run >> 8) & 255}.${run & 255}`;
   const other = (request.isLimited || host.isLimited) && { remoteAddress, remoteFamily: 'IPv4' };
-  const socket = memorySocket({ ...host.connection, ...other });
+  let hasErrors = false;
+  const socket = memorySocket({ ...host.connection, ...other }, (chunk) => {
+    hasErrors ||= chunk.includes('"errors":[{');
+  });
   dropOutputOfRepetitions();
   const endTracing = isTraced ? trace(work) : undefined;
-  return new Promise<number>((resolve) => {
-    socket.once('close', () => resolve(0)).once('finish', () => socket.destroy());
+  return new Promise<Reply>((resolve) => {
+    socket
+      .once('close', () => resolve({ status: 0, isError: true }))
+      .once('finish', () => socket.destroy());
     repetitions.set(socket, (response) => {
-      afterEnd(response, () => resolve(response.statusCode));
+      afterEnd(response, () => {
+        const status = response.statusCode;
+        resolve({ status, isError: status >= 400 || hasErrors });
+      });
       return work;
     });
     host.server.emit(

@@ -8,7 +8,7 @@ import https from 'node:https';
 import type { Socket } from 'node:net';
 import { clearTimeout, setTimeout } from 'node:timers';
 import type { CommandMethods, Remote } from '../protocol.ts';
-import { type Routed, routeOf, secretsOf } from './describe-request.ts';
+import { mutationOf, type Routed, routeOf, secretsOf } from './describe-request.ts';
 import { pairsOf, tap } from './http-calls.ts';
 import { afterPause } from './pause.ts';
 import { agentId, current, emitWithin, type Method, newWork, patch, type Work } from './work.ts';
@@ -121,11 +121,12 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, control: Contr
     isOpen = false;
     timers.clearTimeout(timer);
     one.isLimited = /^(x-)?rate-?limit/im.test(Reflect.get(response, '_header'));
+    const content = Buffer.concat(body);
     const answer = {
       status: response.statusCode,
-      route: routeOf(method, url, known.routed),
+      route: routeOf(method, url, known.routed) + mutationOf(content),
       path: url,
-      secrets: secretsOf(request, url, Buffer.concat(body)),
+      secrets: secretsOf(request, url, content),
       obstacle: bytes > bodyBytesMax ? 'its body has more than 10 MB' : undefined,
     };
     control.keepAlive(ask('answered', work.id, answer)).then(deliver);

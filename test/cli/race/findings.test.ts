@@ -60,7 +60,8 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
 
   test('passes correct routes, and remarks on a status that no serial order gives', async () => {
     const result = resultOf(await race(folder, await newDatabase(), fixture('correct'), '--json'));
-    expect(result.pairs.map(({ outcome }) => outcome)).toEqual(Array(7).fill('ok'));
+    expect(result.pairs.map(({ outcome }) => outcome)).toEqual(Array(8).fill('ok'));
+    expect(result.routes.raced).toContain('POST /graphql bump');
     expect(result.pairs.flatMap(({ name, remarks }) => (remarks.length > 0 ? name : []))).toEqual([
       'POST /users',
       'POST /serializable',

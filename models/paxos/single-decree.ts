@@ -76,8 +76,12 @@ const proposals =
       .filter((node) => callsOf(world, node) < callsMax)
       .flatMap((node) => values(world).map((value) => call(node, { type: 'propose', value })));
 
-/** Each call proposes a value of its own. */
 const values: readonly string[] = nodeNames('v', 12);
+
+/** Each call proposes a value of its own. */
+export const ownValues = proposals(4, ({ history }) =>
+  values.slice(history.length, history.length + 1),
+);
 
 export interface SingleDecreeSetting {
   readonly acceptors: number;
@@ -92,7 +96,7 @@ export function singleDecreeScope(setting: SingleDecreeSetting): SettingScope {
   const proposers = nodeNames('p', setting.proposers);
   return {
     protocol: singleDecreePaxos({ acceptors, proposers, attemptsMax, retryTicks }),
-    workload: proposals(4, ({ history }) => values.slice(history.length, history.length + 1)),
+    workload: ownValues,
     faults: usualFaults,
     clock: { share: 0.5 },
     survives: minoritiesOf(acceptors),

@@ -14,6 +14,10 @@ export const recorded = {
     "MCTombstonesLiveness.cfg": [165, 6161, 11],
     "MCMerkleSyncLarge.cfg": [63252, 652715, 30],
     "MCMerkleSyncLiveness.cfg": [1664, 14981, 21],
+    "MCTextbookDynamo.cfg": [3531, 46338, 19],
+    "MCTextbookDynamoAntiEntropy.cfg": [478, 7201, 17],
+    "MCTextbookDynamoReplace.cfg": [4487, 61614, 23],
+    "MCTextbookDynamoSiblings.cfg": [917, 12394, 24],
   },
   costs: {
     "messagesPerOperation": 27.1,

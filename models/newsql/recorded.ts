@@ -6,6 +6,9 @@ export const recorded = {
     "MCNewSqlIncrements.cfg": [321, 1397, 12],
     "MCNewSqlTwoWriters.cfg": [1782, 7739, 12],
     "MCNewSqlRetry.cfg": [55, 161, 8],
+    "MCTextbookSpanner.cfg": [656, 3263, 14],
+    "MCTextbookSpannerTwoWriters.cfg": [1434, 5566, 20],
+    "MCTextbookSpannerTwoShards.cfg": [1638, 9376, 18],
   },
   costs: {
     "messagesPerOperation": 70.2,

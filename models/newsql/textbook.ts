@@ -1,0 +1,163 @@
+/** The model of the textbook version. Only the true time and the history variable need a mapping. */
+import {
+  arrive,
+  brokenSpec,
+  call,
+  defineModel,
+  type Event,
+  type FinishedRun,
+  isolationLevel,
+  lastOperation,
+  type Moves,
+  type Mutant,
+  mapByName,
+  patch,
+  type Scenario,
+  type SpecAction,
+  scenario,
+  type World,
+  work,
+} from 'lockstep/model';
+import { epsilon, type Transaction, textbookSpanner } from '../../impl/newsql/textbook.ts';
+
+const transactions = ['t1', 't2', 't3', 't4', 't5'];
+
+/** The operation names its transaction, because that is the value which it writes. */
+type Named = Transaction & { readonly name: string };
+
+const begin = (name: string, type: Transaction['type'], ...shards: readonly string[]): Event =>
+  call(name, { type, shards, name } satisfies Named);
+
+function workload({ history }: World): readonly Event[] {
+  const name = transactions[history.length];
+  if (name === undefined) return [];
+  const writes = [['a'], ['b'], ['a', 'b']].map((shards) => begin(name, 'write', ...shards));
+  return [...writes, begin(name, 'read', 'a', 'b')];
+}
+
+const condition = isolationLevel<Named, Record<string, string | null>>(
+  'strict-serializable',
+  ({ type, shards, name }, found) => [
+    ...shards.map((key) => ({ type: 'read' as const, key, value: found?.[key] ?? null })),
+    ...(type === 'write' ? shards.map((key) => ({ type, key, value: name })) : []),
+  ],
+);
+
+function committedBefore(world: World, name: string): ReadonlySet<string> {
+  const began = lastOperation(world.history, name)?.invoke ?? 0;
+  const earlier = world.history.filter(
+    ({ operation, outcome, return: ended = began }) =>
+      (operation as Named).type === 'write' && outcome?.type === 'ok' && ended < began,
+  );
+  return new Set(earlier.map(({ process }) => process));
+}
+
+/** The configuration's durations are the powers of ten. */
+function ticksFor(ticks: number): readonly SpecAction[] {
+  if (ticks === 0) return [];
+  const duration = 10 ** Math.min(6, String(ticks).length - 1);
+  return [['Tick', duration], ...ticksFor(ticks - duration)];
+}
+
+const mapping = mapByName({
+  variables: {
+    now: ({ clock }) => clock?.now ?? 0,
+    before: (world) => new Map(transactions.map((name) => [name, committedBefore(world, name)])),
+  },
+  actions: { elapse: ({ event }) => ticksFor(event.ticks) },
+});
+
+function lastRead({ world }: FinishedRun): string {
+  const { outcome } = world.history.at(-1) ?? {};
+  if (outcome?.type !== 'ok') return 'no answer';
+  const { a, b } = outcome.output as Record<string, string | null>;
+  return `a ${a}, b ${b}`;
+}
+
+/** The clock of t1 is as fast as the bound allows, and that of t2 as slow. */
+const skewedClocks: Moves = [
+  { type: 'startClock' },
+  { type: 'elapse', ticks: 10 },
+  { type: 'jump', node: 't1', offset: epsilon },
+  { type: 'jump', node: 't2', offset: -epsilon },
+];
+
+const paper = 'Corbett et al. 2012';
+
+const scenarios: readonly Scenario[] = [
+  scenario('a read on a slow clock sees a commit from a fast one')
+    .from(`${paper}, section 4.1.2`)
+    .play(skewedClocks, begin('t1', 'write', 'a'))
+    .settle()
+    .play(begin('t2', 'read', 'a', 'b'))
+    .settle()
+    .expect(lastRead, 'a t1, b null'),
+  scenario('a read waits for a prepared transaction')
+    .from(`${paper}, section 4.1.3`)
+    .play(skewedClocks, begin('t2', 'write', 'a', 'b'), work('t2', 'a', 'b'))
+    .play(begin('t1', 'read', 'a', 'b'), arrive('Read b'))
+    .settle()
+    .expect(lastRead, 'a t2, b t2'),
+];
+
+const file = 'impl/newsql/textbook.ts';
+
+const mutants: readonly Mutant[] = [
+  {
+    name: 'a commit does not wait for its timestamp',
+    source: `${paper}, section 4.1.2: commit wait`,
+    harm: 'A read on a slower clock misses a commit that has finished.',
+    code: [
+      patch(file, 'commit', 'if (coordinator.timestamp >= now.earliest) return undefined;', ''),
+    ],
+    spec: brokenSpec('MCTextbookSpannerBrokenNoCommitWait.cfg', 'ExternalConsistencyInv'),
+    demonstration: 'a read on a slow clock sees a commit from a fast one',
+  },
+  {
+    name: 'a node trusts its clock',
+    source: `${paper}, section 4.1.2: the start rule`,
+    harm: 'A transaction gets a timestamp in the past, before a commit that has finished.',
+    code: [patch(file, 'trueTime', 'latest: wall + epsilon', 'latest: wall')],
+    spec: brokenSpec('MCTextbookSpannerBrokenLocalClock.cfg', 'ExternalConsistencyInv'),
+  },
+  {
+    name: 'a read does not wait for a prepared transaction',
+    source: `${paper}, section 4.1.3: safe time`,
+    harm: 'The read sees half of a transaction.',
+    code: [patch(file, 'read', 'timestamp >= shard.lock.timestamp', 'timestamp < 0')],
+    spec: brokenSpec('MCTextbookSpannerBrokenIgnoresPrepared.cfg', 'SerializableInv'),
+    demonstration: 'a read waits for a prepared transaction',
+  },
+  {
+    name: 'the commit timestamp ignores the prepare timestamps',
+    source: `${paper}, section 4.2.1`,
+    harm: 'A transaction commits below a read that has not seen it.',
+    code: [patch(file, 'chooseTimestamp', 'now.latest, ...prepareTimestamps', 'now.latest')],
+    spec: brokenSpec('MCTextbookSpannerBrokenBelowPrepare.cfg', 'SerializableInv'),
+  },
+  {
+    name: 'a locked shard prepares a second transaction',
+    source: `${paper}, section 4.2.1: two-phase locking`,
+    harm: 'Both read the same value and overwrite it: a lost update.',
+    code: [patch(file, 'prepare', 'shard.lock !== null', 'shard.highest < 0')],
+    spec: brokenSpec('MCTextbookSpannerBrokenNoLocks.cfg', 'SerializableInv'),
+  },
+];
+
+export const model = defineModel({
+  name: 'newsql/textbook',
+  mapping,
+  replay: {
+    config: 'MCTextbookSpannerReplay.cfg',
+    protocol: textbookSpanner(['a', 'b'], transactions),
+    workload,
+    faults: ['duplication', 'reordering', 'clock jump'],
+    clock: { share: 1, jump: epsilon },
+    crashesMax: 0,
+    histories: 40,
+    eventsMax: 80,
+  },
+  condition,
+  scenarios,
+  mutants,
+});

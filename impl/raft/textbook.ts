@@ -1,7 +1,8 @@
 /**
  * Raft as in figure 2 of the paper (Ongaro and Ousterhout 2014), and nothing else. Each action of
  * specs/raft/TextbookRaft.tla is a function here. It takes a server's state, and returns the next
- * state with a list of effects, or undefined if the action is not enabled.
+ * state with a list of effects, or undefined if the action is not enabled. The module's
+ * `m \in messages` is the call of `receive`.
  *
  * The state machine is a text to which each command appends. A client calls a server directly, and
  * gets the whole text as its answer.
@@ -35,7 +36,7 @@ export interface Server extends Durable {
   readonly matchIndex: ReadonlyMap<NodeId, number>;
   /** The state machine. */
   readonly text: string;
-  /** The index of the entry for which this leader's client waits. */
+  /** The entry for which the client waits. A server has one client, with one call at a time. */
   readonly awaited: number | null;
 }
 
@@ -75,14 +76,18 @@ export interface Append {
 }
 
 type Next = Step<Server> | undefined;
+/** A server's state, messages, records and calls. It has no other input, and may have any effect. */
+type Handlers = Program<Server, Message, Durable, Append, never, Effect>;
 
 const heartbeatTicks = 10;
+/** The module lets a leader stop at any index `last`. The code sends up to this many entries. */
 const entriesPerMessage = 2;
 
 // Terms (section 5.1)
 
 /** A later term means that this server is out of date. A leader that steps down cannot tell
- *  whether its successor will commit the client's entry or replace it.
+ *  whether its successor will commit the client's entry or replace it, so the outcome is unknown
+ *  (`info`).
  *  @spec TextbookRaft!UpdateTerm */
 export function updateTerm(server: Server, { term }: Message): Next {
   if (term <= server.currentTerm) return undefined;
@@ -124,6 +129,7 @@ function isUpToDate(server: Server, { lastLogIndex, lastLogTerm }: RequestVote):
 /** The vote is on disk before the reply leaves, or a crash would let the server vote again.
  *  @spec TextbookRaft!HandleRequestVote */
 export function handleRequestVote(server: Server, request: RequestVote): Next {
+  if (request.term > server.currentTerm) return undefined;
   const candidate = request.source;
   const isVoteFree = server.votedFor === null || server.votedFor === candidate;
   const voteGranted =
@@ -148,8 +154,8 @@ export function countVote(server: Server, reply: RequestVoteReply): Next {
 export function becomeLeader(server: Server): Next {
   if (server.role !== 'Candidate') return undefined;
   if (!isMajority(server.votes.size, server.servers.length)) return undefined;
-  const nextIndex = forAll(server.servers, server.log.length + 1);
-  const matchIndex = forAll(server.servers, 0);
+  const nextIndex = perServer(server.servers, server.log.length + 1);
+  const matchIndex = perServer(server.servers, 0);
   return {
     state: { ...server, role: 'Leader', nextIndex, matchIndex },
     effects: [setTimer('heartbeat', 0)],
@@ -158,7 +164,7 @@ export function becomeLeader(server: Server): Next {
 
 // Log replication (section 5.3)
 
-/** The client is answered later, by `apply`.
+/** Restarting the heartbeat timer at 0 sends the entry at once. `apply` answers the client later.
  *  @spec TextbookRaft!ClientRequest */
 export function clientRequest(server: Server, { command }: Append): Next {
   if (server.role !== 'Leader') return undefined;
@@ -167,8 +173,8 @@ export function clientRequest(server: Server, { command }: Append): Next {
   return { state, effects: [save(state), setTimer('heartbeat', 0)] };
 }
 
-/** One message serves as heartbeat, as replication and as retransmission: it has whatever the peer
- *  has not acknowledged.
+/** One message serves as heartbeat, as replication and as retransmission: until a reply moves
+ *  `nextIndex`, the same entries are sent again.
  *  @spec TextbookRaft!AppendEntries */
 export function appendEntries(server: Server, peer: NodeId): Next {
   if (server.role !== 'Leader') return undefined;
@@ -211,7 +217,8 @@ export function handleAppendEntries(server: Server, request: AppendEntries): Nex
   return { state, effects: [save(state), replyTo(server, request, true), timer] };
 }
 
-/** After a failure, the next heartbeat starts one entry earlier.
+/** A failure reports index 0, so it leaves `matchIndex` alone. The next heartbeat then starts one
+ *  entry earlier.
  *  @spec TextbookRaft!HandleAppendEntriesReply */
 export function handleAppendEntriesReply(server: Server, reply: AppendEntriesReply): Next {
   if (reply.term !== server.currentTerm) return undefined;
@@ -233,8 +240,9 @@ export function advanceCommitIndex(server: Server, index: number): Next {
   if (server.role !== 'Leader') return undefined;
   if (index <= server.commitIndex) return undefined;
   const copies = 1 + peersOf(server).filter((peer) => server.matchIndex.get(peer)! >= index).length;
-  if (!isMajority(copies, server.servers.length)) return undefined;
-  if (termAt(server, index) !== server.currentTerm) return undefined;
+  const isOnMajority = isMajority(copies, server.servers.length);
+  const isOfCurrentTerm = termAt(server, index) === server.currentTerm;
+  if (!isOnMajority || !isOfCurrentTerm) return undefined;
   return { state: { ...server, commitIndex: index }, effects: [] };
 }
 
@@ -263,18 +271,19 @@ export function restart(self: NodeId, servers: readonly NodeId[], saved?: Durabl
     commitIndex: 0,
     lastApplied: 0,
     votes: new Set(),
-    nextIndex: forAll(servers, 1),
-    matchIndex: forAll(servers, 0),
+    nextIndex: perServer(servers, 1),
+    matchIndex: perServer(servers, 0),
     text: '',
     awaited: null,
   };
   return { state, effects: [resetElectionTimer(state)] };
 }
 
-// When each action is taken. `andThen` adds a further action to a step, if that action is enabled.
+// When each action is taken. `andThen(step, action)` continues a step with a further action, if that
+// is enabled; without a first step it is undefined. `forEachItem` does so for each item of a list.
 
 export function textbookRaft(servers: readonly NodeId[]): Protocol {
-  const program: Program<Server, Message, Durable, Append, never, Effect> = {
+  const program: Handlers = {
     start: (self, records) => restart(self, servers, records.at(-1)),
     call: (server, operation) =>
       andThen(clientRequest(server, operation), commitAndApply) ?? {
@@ -313,6 +322,7 @@ function heartbeat(server: Server): Next {
   return forEachItem(again, peersOf(server), appendEntries);
 }
 
+/** Tries the newest entry first, because committing it commits all before it. */
 function commitAndApply(server: Server): Next {
   const newestFirst = server.log.map((_, offset) => offset + 1).reverse();
   return andThen(
@@ -321,6 +331,7 @@ function commitAndApply(server: Server): Next {
   );
 }
 
+/** Repeats `apply` until it is no longer enabled. */
 function applyAll(server: Server): Next {
   return andThen(apply(server), applyAll);
 }
@@ -340,7 +351,7 @@ function peersOf({ self, servers }: Server): readonly NodeId[] {
   return servers.filter((server) => server !== self);
 }
 
-function forAll(servers: readonly NodeId[], index: number): ReadonlyMap<NodeId, number> {
+function perServer(servers: readonly NodeId[], index: number): ReadonlyMap<NodeId, number> {
   return new Map(servers.map((server) => [server, index]));
 }
 

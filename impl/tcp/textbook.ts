@@ -3,9 +3,10 @@
  * specs/tcp/TextbookTcp.tla is a function here. It takes a host's state, and returns the next state
  * with a list of effects, or undefined if the action is not enabled.
  *
- * The client's application calls `connect`, `write` and `close`, and the server's calls `read`.
+ * The client's application calls `connect`, `write` and `close`, and the server's calls `read`. A call
+ * whose action is not enabled is not accepted, and the application must make it again later.
  */
-import { complete, setTimer, send as transmit } from '../lib/effects.ts';
+import { complete, send, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
 import type { Effect, Envelope, Program, Protocol, Step } from '../protocol.ts';
 
@@ -32,13 +33,38 @@ export interface Server {
   readonly delivered: readonly string[];
 }
 
-type Of<Type, Fields> = Envelope & { readonly type: Type } & Readonly<Fields>;
-type Control = Of<'Syn' | 'Fin' | 'Probe', { seq: number }>;
-type Data = Of<'Data', { seq: number; byte: string }>;
-type Answer = Of<'Ack' | 'Reset', { ack: number }>;
-type SynAck = Of<'SynAck', { seq: number; ack: number; window: number }>;
-type Ack = Of<'Ack', { ack: number; window: number }>;
-export type Segment = Control | Data | Answer | SynAck | Ack;
+// The client's segments
+
+interface Control extends Envelope {
+  readonly type: 'Syn' | 'Fin' | 'Probe';
+  readonly seq: number;
+}
+
+interface Data extends Envelope {
+  readonly type: 'Data';
+  readonly seq: number;
+  readonly byte: string;
+}
+
+interface Answer extends Envelope {
+  readonly type: 'HandshakeAck' | 'Reset';
+  readonly ack: number;
+}
+
+// The server's segments
+
+interface SynAck extends Envelope {
+  readonly type: 'SynAck';
+  readonly seq: number;
+  readonly ack: number;
+  readonly window: number;
+}
+
+interface Ack extends Envelope {
+  readonly type: 'Ack';
+  readonly ack: number;
+  readonly window: number;
+}
 
 export type Call =
   | { readonly type: 'connect' | 'close' | 'read' }
@@ -49,7 +75,7 @@ type Next<Host> = Step<Host> | undefined;
 export const bufferSize = 2;
 const toServer = { source: 'client', dest: 'server' };
 const toClient = { source: 'server', dest: 'client' };
-/** Each host has one timer. Real TCP derives its duration from the round-trip time. */
+/** Each host has one timer. A call starts it, and it restarts itself until all is acknowledged. */
 const startTimer = setTimer('timeout', 10);
 const done = complete({ type: 'ok', output: null });
 
@@ -74,30 +100,36 @@ export function receiveSyn(server: Server, { seq }: Control): Next<Server> {
   return { state, effects: [synAck(state), startTimer] };
 }
 
+function confirmsClientIsn(client: Client, { ack }: SynAck): boolean {
+  return client.clientPhase === 'SYN-SENT' && ack === client.sndNxt;
+}
+
 /** The client's new ISN has come back, so the answer is fresh, and `connect` returns.
  *  @spec TextbookTcp!ReceiveSynAck */
-export function receiveSynAck(client: Client, { seq, ack, window }: SynAck): Next<Client> {
-  if (client.clientPhase !== 'SYN-SENT' || ack !== client.sndNxt) return undefined;
+export function receiveSynAck(client: Client, segment: SynAck): Next<Client> {
+  if (!confirmsClientIsn(client, segment)) return undefined;
+  const { seq, ack, window } = segment;
   const numbers = { sndUna: client.sndNxt, sndLimit: ack + window, peerIsn: seq };
   return {
     state: { ...client, clientPhase: 'ESTABLISHED', ...numbers },
-    effects: [transmit({ type: 'Ack', ...toServer, ack: seq + 1 }), done],
+    effects: [send({ type: 'HandshakeAck', ...toServer, ack: seq + 1 }), done],
   };
 }
 
-/** Either the server has missed the third segment, or it has taken an old SYN.
+/** The server has missed the third segment, or has taken an old SYN, or this is a late copy.
  *  @spec TextbookTcp!ReceiveOtherSynAck */
-export function receiveOtherSynAck(client: Client, { seq }: SynAck): Next<Client> {
-  const type = seq === client.peerIsn ? 'Ack' : 'Reset';
-  return { state: client, effects: [transmit({ type, ...toServer, ack: seq + 1 })] };
+export function receiveOtherSynAck(client: Client, segment: SynAck): Next<Client> {
+  if (confirmsClientIsn(client, segment)) return undefined;
+  const type = segment.seq === client.peerIsn ? 'HandshakeAck' : 'Reset';
+  return { state: client, effects: [send({ type, ...toServer, ack: segment.seq + 1 })] };
 }
 
 /** Only an answer with the server's new ISN is about this SYN.
  *  @spec TextbookTcp!EndHandshake */
 export function endHandshake(server: Server, { type, ack }: Answer): Next<Server> {
-  if (server.serverPhase !== 'SYN-RECEIVED') return undefined;
-  if (ack !== server.isn + 1) return undefined;
-  const serverPhase = type === 'Ack' ? 'ESTABLISHED' : 'LISTEN';
+  const confirmsServerIsn = server.serverPhase === 'SYN-RECEIVED' && ack === server.isn + 1;
+  if (!confirmsServerIsn) return undefined;
+  const serverPhase = type === 'Reset' ? 'LISTEN' : 'ESTABLISHED';
   return { state: { ...server, serverPhase }, effects: [] };
 }
 
@@ -112,12 +144,13 @@ export function write(client: Client, byte: string): Next<Client> {
 }
 
 /** Sends the next byte, if there is one and the server has room for it.
- *  @spec TextbookTcp!Send */
-export function send(client: Client): Next<Client> {
+ *  @spec TextbookTcp!SendData */
+export function sendData(client: Client): Next<Client> {
   const { clientPhase, queue, sndUna, sndNxt, sndLimit } = client;
   if (clientPhase !== 'ESTABLISHED') return undefined;
   if (sndNxt >= sndUna + queue.length) return undefined;
-  if (sndNxt >= sndLimit) return undefined;
+  const isInWindow = sndNxt < sndLimit;
+  if (!isInWindow) return undefined;
   return { state: { ...client, sndNxt: sndNxt + 1 }, effects: [data(client, sndNxt)] };
 }
 
@@ -126,7 +159,8 @@ export function send(client: Client): Next<Client> {
  *  @spec TextbookTcp!ReceiveData */
 export function receiveData(server: Server, { seq, byte }: Data): Next<Server> {
   if (server.serverPhase !== 'ESTABLISHED') return undefined;
-  if (seq !== server.rcvNxt) return { state: server, effects: [acknowledge(server)] };
+  const isExpected = seq === server.rcvNxt;
+  if (!isExpected) return { state: server, effects: [acknowledge(server)] };
   const state = { ...server, buffer: [...server.buffer, byte], rcvNxt: server.rcvNxt + 1 };
   return { state, effects: [acknowledge(state)] };
 }
@@ -152,7 +186,8 @@ export function read(server: Server): Next<Server> {
 
 // Closing (section 3.6)
 
-/** @spec TextbookTcp!Close */
+/** Real TCP would queue the FIN behind unsent bytes.
+ *  @spec TextbookTcp!Close */
 export function close(client: Client): Next<Client> {
   if (client.clientPhase !== 'ESTABLISHED' || client.queue.length > 0) return undefined;
   return {
@@ -169,7 +204,8 @@ export function receiveFin(server: Server, { seq }: Control): Next<Server> {
   return { state: { ...server, serverPhase: 'LISTEN' }, effects: [acknowledge(server, seq + 1)] };
 }
 
-/** @spec TextbookTcp!ReceiveFinAck */
+/** Older ACKs are still in the network, but only the FIN's has this number.
+ *  @spec TextbookTcp!ReceiveFinAck */
 export function receiveFinAck(client: Client, { ack }: Ack): Next<Client> {
   if (client.clientPhase !== 'FIN-WAIT') return undefined;
   if (ack !== client.sndNxt) return undefined;
@@ -213,9 +249,13 @@ export function receiveProbe(server: Server): Next<Server> {
   return { state: server, effects: [acknowledge(server)] };
 }
 
-// When each action is taken. `andThen` adds a further action to a step, if that action is enabled.
+// When each action is taken. `andThen(step, action)` continues a step with a further action, if that
+// is enabled; without a first step it is undefined.
 
-const clientProgram: Program<Client, SynAck | Ack, never, Call, never, Effect> = {
+/** A host's handlers. It has no disk, and no input but segments, calls and its timer. */
+type Handlers<Host, Segment extends Envelope> = Program<Host, Segment, never, Call, never, Effect>;
+
+const clientProgram: Handlers<Client, SynAck | Ack> = {
   start: () => ({
     state: {
       clientPhase: 'CLOSED',
@@ -241,7 +281,7 @@ const clientProgram: Program<Client, SynAck | Ack, never, Call, never, Effect> =
   timeout: (client) => retransmit(client) ?? probe(client),
 };
 
-const serverProgram: Program<Server, Control | Data | Answer, never, Call, never, Effect> = {
+const serverProgram: Handlers<Server, Control | Data | Answer> = {
   start: () => ({
     state: { serverPhase: 'LISTEN', isn: 300, rcvNxt: 0, buffer: [], delivered: [] },
     effects: [],
@@ -251,7 +291,7 @@ const serverProgram: Program<Server, Control | Data | Answer, never, Call, never
     switch (segment.type) {
       case 'Syn':
         return receiveSyn(server, segment);
-      case 'Ack':
+      case 'HandshakeAck':
       case 'Reset':
         return endHandshake(server, segment);
       case 'Data':
@@ -272,26 +312,27 @@ export const textbookTcp: Protocol = {
   program: (node) => (node === 'client' ? clientProgram : serverProgram),
 };
 
+/** Repeats `sendData` until it is no longer enabled. */
 function sendAll(client: Client): Next<Client> {
-  return andThen(send(client), sendAll);
+  return andThen(sendData(client), sendAll);
 }
 
 // Segments
 
 function control(type: Control['type'], seq: number): Effect {
-  return transmit({ type, ...toServer, seq });
+  return send({ type, ...toServer, seq });
 }
 
 function data({ queue, sndUna }: Client, seq: number): Effect {
-  return transmit({ type: 'Data', ...toServer, seq, byte: queue[seq - sndUna] });
+  return send({ type: 'Data', ...toServer, seq, byte: queue[seq - sndUna] });
 }
 
 function synAck({ isn, rcvNxt, buffer }: Server): Effect {
   const window = bufferSize - buffer.length;
-  return transmit({ type: 'SynAck', ...toClient, seq: isn, ack: rcvNxt, window });
+  return send({ type: 'SynAck', ...toClient, seq: isn, ack: rcvNxt, window });
 }
 
 /** Every ACK advertises the receive window: the room that is left in the buffer. */
 function acknowledge({ rcvNxt, buffer }: Server, ack = rcvNxt): Effect {
-  return transmit({ type: 'Ack', ...toClient, ack, window: bufferSize - buffer.length });
+  return send({ type: 'Ack', ...toClient, ack, window: bufferSize - buffer.length });
 }

@@ -102,7 +102,7 @@ const mutants: readonly Mutant[] = [
     source: 'the naive design: asynchronous replication with failover',
     harm: 'A confirmed command is lost when another server takes over.',
     code: [
-      patch(file, 'advanceCommitIndex', '!isMajority(copies, server.servers.length)', 'copies < 1'),
+      patch(file, 'advanceCommitIndex', 'isMajority(copies, server.servers.length)', 'copies > 0'),
     ],
     spec: brokenSpec('MCTextbookRaftBrokenMinority.cfg', 'StateMachineSafetyInv'),
   },
@@ -153,7 +153,7 @@ const mutants: readonly Mutant[] = [
     name: 'figure 8: an old entry is committed by counting its copies',
     source: `${paper}, section 5.4.2`,
     harm: 'A state machine executes a command that a later leader replaces.',
-    code: [patch(file, 'advanceCommitIndex', '!== server.currentTerm', '> server.currentTerm')],
+    code: [patch(file, 'advanceCommitIndex', ' || !isOfCurrentTerm', '')],
     spec: brokenSpec('MCTextbookRaftBrokenFigure8.cfg', 'LeaderCompletenessInv'),
     demonstration: 'figure 8: an old entry on a majority is replaced',
   },

@@ -92,7 +92,7 @@ const scenarios: readonly Scenario[] = [
     .expect(got, 'abc'),
   scenario('an old SYN and an old byte arrive after their connection has ended')
     .from('RFC 9293, section 3.5: recovery from an old duplicate SYN')
-    .play(connect, copy('Syn'), arrive('Syn', 'SynAck', 'Ack'), write('a'), copy('Data'))
+    .play(connect, copy('Syn'), arrive('Syn', 'SynAck', 'HandshakeAck'), write('a'), copy('Data'))
     .play(arrive('Data', 'Ack'), read, close, arrive('Fin', 'Ack', 'Ack'))
     .play(arrive('Syn', 'Data'), both, readAny)
     .expect(got, 'a'),
@@ -105,7 +105,7 @@ const mutants: readonly Mutant[] = [
     name: 'the server takes bytes as they arrive',
     source: 'the naive design: packets without sequence numbers',
     harm: 'Bytes are read twice, or out of order.',
-    code: [patch(file, 'receiveData', 'seq !== server.rcvNxt', 'seq < 0')],
+    code: [patch(file, 'receiveData', 'seq === server.rcvNxt', 'seq > 0')],
     spec: brokenSpec('MCTextbookTcpBrokenAnyNumber.cfg', 'InOrderInv'),
   },
   {
@@ -119,7 +119,7 @@ const mutants: readonly Mutant[] = [
     name: 'the client ignores the receive window',
     source: 'RFC 9293, section 3.8.6',
     harm: 'The receive buffer of a slow reader overflows.',
-    code: [patch(file, 'send', 'if (sndNxt >= sndLimit) return undefined;', '')],
+    code: [patch(file, 'sendData', 'if (!isInWindow) return undefined;', '')],
     spec: brokenSpec('MCTextbookTcpBrokenNoWindow.cfg', 'NoOverflowInv'),
   },
   {
@@ -142,7 +142,7 @@ const mutants: readonly Mutant[] = [
     name: 'any ACK completes the handshake',
     source: 'RFC 9293, section 3.10.7.4: an unacceptable ACK in SYN-RECEIVED',
     harm: 'An old SYN and an old ACK open a connection that no client has.',
-    code: [patch(file, 'endHandshake', 'if (ack !== server.isn + 1) return undefined;', '')],
+    code: [patch(file, 'endHandshake', ' && ack === server.isn + 1', '')],
     spec: brokenSpec('MCTextbookTcpBrokenAnyAnswer.cfg', 'NoPhantomConnectionInv'),
   },
 ];

@@ -34,6 +34,8 @@ InTurn ==
   \A m \in Sent :
     m.type = "RequestVote" => m.source = IF m.term % 2 = 1 THEN s1 ELSE s2
 
+TwoCandidates == \A m \in Sent : m.type = "RequestVote" => m.source # s3
+
 \* s1 and s2 learn each other's terms, but only s3 votes for them and follows.
 ThroughThirdServer ==
   \A m \in Sent : m.type # "RequestVote" => s3 \in {m.source, m.dest}
@@ -57,11 +59,9 @@ FewHeartbeats ==
 
 NoRefusedVotes == \A m \in Sent : m.type = "RequestVoteReply" => m.voteGranted
 
-\* The view. Without RejectOldLeader and refused votes, no server reacts to a
-\* message of an earlier term. Nor does it read the variables of another role.
+\* The view: no server reads the variables of a role that it does not have.
 Relevant ==
-  <<durable, role, progress,
-    {m \in messages : m.term >= currentTerm[m.dest]},
+  <<durable, role, progress, messages,
     [s \in Server |-> CASE role[s] = "Candidate" -> <<votes[s]>>
                         [] role[s] = "Leader"
                            -> <<nextIndex[s], matchIndex[s]>>
@@ -80,5 +80,5 @@ NeverAllEntries(s, m) == FALSE
 RestartForgettingVote(s) ==
   /\ votedFor' = [votedFor EXCEPT ![s] = None]
   /\ role' = [role EXCEPT ![s] = "Follower"]
-  /\ UNCHANGED <<currentTerm, log, progress, votes, followers, messages>>
+  /\ UNCHANGED <<currentTerm, log, progress, votes, indexes, messages>>
 =============================================================================

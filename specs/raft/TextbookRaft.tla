@@ -34,8 +34,8 @@ VARIABLES
 
 durable == <<currentTerm, votedFor, log>>
 progress == <<commitIndex, lastApplied>>
-followers == <<nextIndex, matchIndex>>
-vars == <<durable, role, progress, votes, followers, messages>>
+indexes == <<nextIndex, matchIndex>>
+vars == <<durable, role, progress, votes, indexes, messages>>
 
 \* An entry has the term of the leader that created it.
 Entry == [term : Nat, command : Command]
@@ -51,18 +51,18 @@ TypeOK ==
   /\ nextIndex \in [Server -> [Server -> Nat]]
   /\ matchIndex \in [Server -> [Server -> Nat]]
 
-ForAll(value) == [s \in Server |-> value]
+PerServer(value) == [s \in Server |-> value]
 
 Init ==
-  /\ currentTerm = ForAll(0)
-  /\ votedFor = ForAll(None)
-  /\ log = ForAll(<< >>)
-  /\ role = ForAll("Follower")
-  /\ commitIndex = ForAll(0)
-  /\ lastApplied = ForAll(0)
-  /\ votes = ForAll({})
-  /\ nextIndex = ForAll(ForAll(1))
-  /\ matchIndex = ForAll(ForAll(0))
+  /\ currentTerm = PerServer(0)
+  /\ votedFor = PerServer(None)
+  /\ log = PerServer(<< >>)
+  /\ role = PerServer("Follower")
+  /\ commitIndex = PerServer(0)
+  /\ lastApplied = PerServer(0)
+  /\ votes = PerServer({})
+  /\ nextIndex = PerServer(PerServer(1))
+  /\ matchIndex = PerServer(PerServer(0))
   /\ messages = {}
 
 Min(a, b) == IF a < b THEN a ELSE b
@@ -81,13 +81,13 @@ HasEntry(s, index, term) == index <= Len(log[s]) /\ TermAt(s, index) = term
 (* Terms (section 5.1)                                                     *)
 (***************************************************************************)
 \* A later term in any message means that s is out of date. This is how an old
-\* leader learns that it was replaced. The other actions wait for this one.
+\* leader learns that it was replaced. Only after this step can s handle m.
 UpdateTerm(s, m) ==
   /\ m.term > currentTerm[s]
   /\ currentTerm' = [currentTerm EXCEPT ![s] = m.term]
   /\ votedFor' = [votedFor EXCEPT ![s] = None]
   /\ role' = [role EXCEPT ![s] = "Follower"]
-  /\ UNCHANGED <<log, progress, votes, followers, messages>>
+  /\ UNCHANGED <<log, progress, votes, indexes, messages>>
 
 (***************************************************************************)
 (* Leader election (section 5.2)                                           *)
@@ -105,7 +105,7 @@ StartElection(s) ==
          term |-> currentTerm[s] + 1,
          lastLogIndex |-> Len(log[s]), lastLogTerm |-> LastTerm(s)]
           : peer \in Server \ {s}}
-  /\ UNCHANGED <<log, progress, followers>>
+  /\ UNCHANGED <<log, progress, indexes>>
 
 \* One vote in each term, so that two candidates cannot both have a majority.
 IsVoteFree(s, candidate) == votedFor[s] \in {None, candidate}
@@ -127,7 +127,7 @@ HandleRequestVote(s, m) ==
      IN  /\ votedFor' = [votedFor EXCEPT ![s] = IF granted THEN m.source ELSE @]
          /\ Send([type |-> "RequestVoteReply", source |-> s, dest |-> m.source,
                   term |-> currentTerm[s], voteGranted |-> granted])
-  /\ UNCHANGED <<currentTerm, log, role, progress, votes, followers>>
+  /\ UNCHANGED <<currentTerm, log, role, progress, votes, indexes>>
 
 \* A vote counts only in the term in which it was given.
 CountVote(s, m) ==
@@ -136,7 +136,7 @@ CountVote(s, m) ==
   /\ role[s] = "Candidate"
   /\ m.voteGranted
   /\ votes' = [votes EXCEPT ![s] = @ \cup {m.source}]
-  /\ UNCHANGED <<durable, role, progress, followers, messages>>
+  /\ UNCHANGED <<durable, role, progress, indexes, messages>>
 
 \* nextIndex is a guess: that every follower has the whole log. matchIndex is
 \* knowledge, and the new leader has none yet.
@@ -144,8 +144,8 @@ BecomeLeader(s) ==
   /\ role[s] = "Candidate"
   /\ IsMajority(votes[s])
   /\ role' = [role EXCEPT ![s] = "Leader"]
-  /\ nextIndex' = [nextIndex EXCEPT ![s] = ForAll(Len(log[s]) + 1)]
-  /\ matchIndex' = [matchIndex EXCEPT ![s] = ForAll(0)]
+  /\ nextIndex' = [nextIndex EXCEPT ![s] = PerServer(Len(log[s]) + 1)]
+  /\ matchIndex' = [matchIndex EXCEPT ![s] = PerServer(0)]
   /\ UNCHANGED <<durable, progress, votes, messages>>
 
 (***************************************************************************)
@@ -156,7 +156,7 @@ ClientRequest(s, command) ==
   /\ role[s] = "Leader"
   /\ log' = [log EXCEPT
        ![s] = Append(@, [term |-> currentTerm[s], command |-> command])]
-  /\ UNCHANGED <<currentTerm, votedFor, role, progress, votes, followers,
+  /\ UNCHANGED <<currentTerm, votedFor, role, progress, votes, indexes,
                  messages>>
 
 \* The leader sends the entries from nextIndex to `last', and names the entry
@@ -172,19 +172,20 @@ AppendEntries(s, peer, last) ==
                   prevLogTerm |-> TermAt(s, previous),
                   entries |-> SubSeq(log[s], previous + 1, last),
                   leaderCommit |-> commitIndex[s]])
-  /\ UNCHANGED <<durable, role, progress, votes, followers>>
+  /\ UNCHANGED <<durable, role, progress, votes, indexes>>
 
 \* The consistency check. If s has the entry before the new ones, then by
 \* induction its log equals the leader's up to there.
 IsConsistent(s, m) == HasEntry(s, m.prevLogIndex, m.prevLogTerm)
 
-\* A late message may bring nothing new. It must not shorten the log, because s
-\* may have acknowledged later entries since.
+\* A heartbeat or a late message brings nothing new. It must not shorten the
+\* log, because s may have acknowledged later entries since.
 HasAllEntries(s, m) ==
   \A n \in 1 .. Len(m.entries) :
     HasEntry(s, m.prevLogIndex + n, m.entries[n].term)
 
-\* Figure 2's reply has no index, because an RPC pairs it with its request.
+\* The reply says up to which index the logs are now known to agree: 0 after a
+\* failure. Figure 2 needs no index, because an RPC pairs it with its request.
 Reply(s, m, success, index) ==
   Send([type |-> "AppendEntriesReply", source |-> s, dest |-> m.source,
         term |-> currentTerm[s], success |-> success, matchIndex |-> index])
@@ -194,11 +195,12 @@ RejectOldLeader(s, m) ==
   /\ m.type = "AppendEntries"
   /\ m.term < currentTerm[s]
   /\ Reply(s, m, FALSE, 0)
-  /\ UNCHANGED <<durable, role, progress, votes, followers>>
+  /\ UNCHANGED <<durable, role, progress, votes, indexes>>
 
-\* The sender leads this term, so a candidate has lost. Where the logs conflict,
-\* the leader's entries replace those of s. Beyond `last' the logs may still
-\* differ, so s commits nothing there.
+\* The sender leads this term, so a candidate has lost. If an entry is missing
+\* or conflicts, the message's entries replace all after prevLogIndex; those
+\* before the first conflict are only written again. Beyond `last' the logs may
+\* still differ, so s commits nothing there.
 HandleAppendEntries(s, m) ==
   /\ m.type = "AppendEntries"
   /\ m.term = currentTerm[s]
@@ -213,7 +215,7 @@ HandleAppendEntries(s, m) ==
               /\ Reply(s, m, TRUE, last)
      ELSE /\ Reply(s, m, FALSE, 0)
           /\ UNCHANGED <<log, commitIndex>>
-  /\ UNCHANGED <<currentTerm, votedFor, lastApplied, votes, followers>>
+  /\ UNCHANGED <<currentTerm, votedFor, lastApplied, votes, indexes>>
 
 \* After a failure the leader goes back one entry, until the logs agree. Replies
 \* may be late, so it never goes back behind what it knows.
@@ -233,9 +235,12 @@ HandleAppendEntriesReply(s, m) ==
 IsOnMajority(s, index) ==
   IsMajority({s} \cup {peer \in Server : matchIndex[s][peer] >= index})
 
-\* A majority is not enough for an entry of an earlier term (figure 8). Voters
-\* compare terms first, so a server without that entry can still win, if its
-\* log ends in a term in between. No such log beats an entry of this term.
+\* A majority is not enough for an entry of an earlier term (figure 8):
+\*   term 1: s1 leads, and logs a. No other server gets it.
+\*   term 2: s3 elects s2, which logs b. No other server gets it.
+\*   term 3: s3 elects s1, which copies a to s3. Now a is on a majority.
+\*   term 4: s3 elects s2, because b has a later term than a. b replaces a.
+\* Had s1 also copied an entry of term 3, s3 would have refused s2.
 IsOfCurrentTerm(s, index) == TermAt(s, index) = currentTerm[s]
 
 \* Committing an entry commits all entries before it, whatever their terms.
@@ -245,13 +250,13 @@ AdvanceCommitIndex(s, index) ==
   /\ IsOnMajority(s, index)
   /\ IsOfCurrentTerm(s, index)
   /\ commitIndex' = [commitIndex EXCEPT ![s] = index]
-  /\ UNCHANGED <<durable, role, lastApplied, votes, followers, messages>>
+  /\ UNCHANGED <<durable, role, lastApplied, votes, indexes, messages>>
 
 \* The state machine executes the next command. Now the leader may answer.
 Apply(s) ==
   /\ lastApplied[s] < commitIndex[s]
   /\ lastApplied' = [lastApplied EXCEPT ![s] = @ + 1]
-  /\ UNCHANGED <<durable, role, commitIndex, votes, followers, messages>>
+  /\ UNCHANGED <<durable, role, commitIndex, votes, indexes, messages>>
 
 (***************************************************************************)
 (* Crashes                                                                 *)
@@ -263,8 +268,8 @@ Restart(s) ==
   /\ commitIndex' = [commitIndex EXCEPT ![s] = 0]
   /\ lastApplied' = [lastApplied EXCEPT ![s] = 0]
   /\ votes' = [votes EXCEPT ![s] = {}]
-  /\ nextIndex' = [nextIndex EXCEPT ![s] = ForAll(1)]
-  /\ matchIndex' = [matchIndex EXCEPT ![s] = ForAll(0)]
+  /\ nextIndex' = [nextIndex EXCEPT ![s] = PerServer(1)]
+  /\ matchIndex' = [matchIndex EXCEPT ![s] = PerServer(0)]
   /\ UNCHANGED <<durable, messages>>
 
 Next ==
@@ -290,6 +295,9 @@ Spec == Init /\ [][Next]_vars
 (***************************************************************************)
 (* What Raft guarantees (figure 3)                                         *)
 (***************************************************************************)
+\* These speak of what the servers know now, and a restart erases commitIndex.
+\* RaftCore.tla remembers every commit, and checks them for all of the past.
+
 \* Both servers have entries up to this index, and the same ones.
 AgreeUpTo(s, t, index) ==
   /\ index <= Min(Len(log[s]), Len(log[t]))

@@ -28,6 +28,8 @@ RefinesByteStream == Stream!Init /\ [][Bounded' => Stream!Next]_(Stream!vars)
 (***************************************************************************)
 Always(x) == TRUE
 
+AwaitsAnyAnswer(m) == serverPhase = "SYN-RECEIVED"
+
 Never == FALSE /\ UNCHANGED vars
 
 \* A two-way handshake: the server believes every SYN.
@@ -36,6 +38,6 @@ ReceiveSynTwoWay(m) ==
   /\ serverPhase' = "ESTABLISHED"
   /\ isn' = isn + 1
   /\ rcvNxt' = m.seq + 1
-  /\ Transmit(SynAck(isn + 1, m.seq + 1))
+  /\ Transmit(SynAck(isn + 1, m.seq + 1, Room(buffer)))
   /\ UNCHANGED <<client, buffer, delivered>>
 =============================================================================

@@ -10,7 +10,8 @@
 (* twice or never, even during a later connection.                         *)
 (*                                                                         *)
 (* Left out: data from the server, so one FIN closes a connection; numbers *)
-(* that wrap around, and with them TIME-WAIT; crashes; congestion control. *)
+(* that wrap around, and with them TIME-WAIT; crashes; congestion control; *)
+(* closing with unsent data. Both buffers outlive a connection.            *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
@@ -22,14 +23,14 @@ VARIABLES
   clientPhase,  \* "CLOSED", "SYN-SENT", "ESTABLISHED" or "FIN-WAIT"
   written,      \* all that its application has ever written
   queue,        \* the send buffer: the written bytes that have no ACK yet
-  sndUna,       \* the sequence number of the first byte in the queue
-  sndNxt,       \* the next unused sequence number; it never goes back
+  sndUna,       \* "send unacknowledged": the number of the queue's first byte
+  sndNxt,       \* "send next": the next unused number; it never goes back
   sndLimit,     \* the first number for which the server may have no room
   peerIsn,      \* the initial sequence number (ISN) that the server chose
   \* The server:
   serverPhase,  \* "LISTEN", "SYN-RECEIVED" or "ESTABLISHED"
   isn,          \* the ISN of its latest connection
-  rcvNxt,       \* the sequence number that it expects next
+  rcvNxt,       \* "receive next": the sequence number that it expects
   buffer,       \* the receive buffer: bytes that wait for its application
   delivered,    \* all that its application has ever read
   \* The network:
@@ -56,8 +57,9 @@ Init ==
 Max(a, b) == IF a > b THEN a ELSE b
 Transmit(m) == messages' = messages \cup {m}
 
-\* The segments. `seq' numbers a segment, and `ack' is the next number that its
-\* sender expects. `window' says how many more bytes the server has room for.
+\* The client's segments. `seq' numbers a segment, and `ack' is the next number
+\* that its sender expects. A Control is a "Syn", "Fin" or "Probe". An Answer to
+\* a SYN-ACK is a "HandshakeAck" or a "Reset".
 Control(type, seq) ==
   [type |-> type, source |-> Client, dest |-> Server, seq |-> seq]
 Data(seq, byte) ==
@@ -65,12 +67,15 @@ Data(seq, byte) ==
    seq |-> seq, byte |-> byte]
 Answer(type, synAck) ==
   [type |-> type, source |-> Client, dest |-> Server, ack |-> synAck.seq + 1]
-SynAck(seq, ack) ==
+
+\* The server's segments advertise its window: the room left in its buffer.
+Room(bytes) == BufferSize - Len(bytes)
+SynAck(seq, ack, window) ==
   [type |-> "SynAck", source |-> Server, dest |-> Client,
-   seq |-> seq, ack |-> ack, window |-> BufferSize - Len(buffer)]
-Ack(ack, unread) ==
+   seq |-> seq, ack |-> ack, window |-> window]
+Ack(ack, window) ==
   [type |-> "Ack", source |-> Server, dest |-> Client,
-   ack |-> ack, window |-> BufferSize - Len(unread)]
+   ack |-> ack, window |-> window]
 
 (***************************************************************************)
 (* The three-way handshake (section 3.5)                                   *)
@@ -90,36 +95,35 @@ ReceiveSyn(m) ==
   /\ serverPhase' = "SYN-RECEIVED"
   /\ isn' = isn + 1
   /\ rcvNxt' = m.seq + 1
-  /\ Transmit(SynAck(isn + 1, m.seq + 1))
+  /\ Transmit(SynAck(isn + 1, m.seq + 1, Room(buffer)))
   /\ UNCHANGED <<client, buffer, delivered>>
 
-AnswersMySyn(m) == clientPhase = "SYN-SENT" /\ m.ack = sndNxt
+ConfirmsClientIsn(m) == clientPhase = "SYN-SENT" /\ m.ack = sndNxt
 
 \* Third segment. The client's new ISN has come back, so the answer is fresh.
 ReceiveSynAck(m) ==
-  /\ m.type = "SynAck" /\ AnswersMySyn(m)
+  /\ m.type = "SynAck" /\ ConfirmsClientIsn(m)
   /\ clientPhase' = "ESTABLISHED"
   /\ sndUna' = sndNxt
   /\ sndLimit' = m.ack + m.window
   /\ peerIsn' = m.seq
-  /\ Transmit(Answer("Ack", m))
+  /\ Transmit(Answer("HandshakeAck", m))
   /\ UNCHANGED <<written, queue, sndNxt, server>>
 
 \* If the server repeats its SYN-ACK, the third segment may have been lost. Any
-\* other SYN-ACK means that it has taken an old SYN, and a reset tells it so.
+\* other SYN-ACK answers an old SYN, and gets a reset. If either is only a late
+\* copy, the server has moved on and will ignore the answer.
 ReceiveOtherSynAck(m) ==
-  /\ m.type = "SynAck" /\ ~AnswersMySyn(m)
-  /\ Transmit(Answer(IF m.seq = peerIsn THEN "Ack" ELSE "Reset", m))
+  /\ m.type = "SynAck" /\ ~ConfirmsClientIsn(m)
+  /\ Transmit(Answer(IF m.seq = peerIsn THEN "HandshakeAck" ELSE "Reset", m))
   /\ UNCHANGED <<client, server>>
 
-AnswersMySynAck(m) == m.ack = isn + 1
+ConfirmsServerIsn(m) == serverPhase = "SYN-RECEIVED" /\ m.ack = isn + 1
 
 \* The server's new ISN has come back, with the client's verdict on the SYN.
 EndHandshake(m) ==
-  /\ m.type \in {"Ack", "Reset"} /\ m.dest = Server
-  /\ serverPhase = "SYN-RECEIVED"
-  /\ AnswersMySynAck(m)
-  /\ serverPhase' = IF m.type = "Ack" THEN "ESTABLISHED" ELSE "LISTEN"
+  /\ m.type \in {"HandshakeAck", "Reset"} /\ ConfirmsServerIsn(m)
+  /\ serverPhase' = IF m.type = "Reset" THEN "LISTEN" ELSE "ESTABLISHED"
   /\ UNCHANGED <<client, isn, rcvNxt, buffer, delivered, messages>>
 
 (***************************************************************************)
@@ -136,7 +140,7 @@ Write(byte) ==
 IsInWindow(seq) == seq < sndLimit
 
 \* Several bytes may be in flight. Each stays in the queue until it has an ACK.
-Send ==
+SendData ==
   /\ clientPhase = "ESTABLISHED"
   /\ sndNxt < sndUna + Len(queue)
   /\ IsInWindow(sndNxt)
@@ -155,13 +159,13 @@ ReceiveData(m) ==
   /\ IF IsExpected(m)
      THEN buffer' = Append(buffer, m.byte) /\ rcvNxt' = rcvNxt + 1
      ELSE UNCHANGED <<buffer, rcvNxt>>
-  /\ Transmit(Ack(rcvNxt', buffer'))
+  /\ Transmit(Ack(rcvNxt', Room(buffer')))
   /\ UNCHANGED <<client, serverPhase, isn, delivered>>
 
 \* An ACK is cumulative: it covers all numbers below m.ack. A late one says
 \* nothing new, so neither end of the window ever moves back.
 ReceiveAck(m) ==
-  /\ m.type = "Ack" /\ m.dest = Client /\ clientPhase = "ESTABLISHED"
+  /\ m.type = "Ack" /\ clientPhase = "ESTABLISHED"
   /\ m.ack >= sndUna
   /\ queue' = SubSeq(queue, m.ack - sndUna + 1, Len(queue))
   /\ sndUna' = m.ack
@@ -173,14 +177,14 @@ Read ==
   /\ buffer # << >>
   /\ delivered' = delivered \o buffer
   /\ buffer' = << >>
-  /\ IF serverPhase = "ESTABLISHED" THEN Transmit(Ack(rcvNxt, << >>))
+  /\ IF serverPhase = "ESTABLISHED" THEN Transmit(Ack(rcvNxt, BufferSize))
                                     ELSE UNCHANGED messages
   /\ UNCHANGED <<client, serverPhase, isn, rcvNxt>>
 
 (***************************************************************************)
 (* Closing (section 3.6)                                                   *)
 (***************************************************************************)
-\* The client closes only when all its bytes are acknowledged.
+\* The queue must be empty, so the next connection begins without old bytes.
 Close ==
   /\ clientPhase = "ESTABLISHED" /\ queue = << >>
   /\ clientPhase' = "FIN-WAIT"
@@ -193,11 +197,12 @@ ReceiveFin(m) ==
   /\ m.type = "Fin"
   /\ serverPhase = "LISTEN" \/ (serverPhase = "ESTABLISHED" /\ IsExpected(m))
   /\ serverPhase' = "LISTEN"
-  /\ Transmit(Ack(m.seq + 1, buffer))
+  /\ Transmit(Ack(m.seq + 1, Room(buffer)))
   /\ UNCHANGED <<client, isn, rcvNxt, buffer, delivered>>
 
+\* Older ACKs are still in the network, but only the FIN's has this number.
 ReceiveFinAck(m) ==
-  /\ m.type = "Ack" /\ m.dest = Client /\ clientPhase = "FIN-WAIT"
+  /\ m.type = "Ack" /\ clientPhase = "FIN-WAIT"
   /\ m.ack = sndNxt
   /\ clientPhase' = "CLOSED"
   /\ UNCHANGED <<written, queue, sndUna, sndNxt, sndLimit, peerIsn, server,
@@ -216,7 +221,7 @@ Retransmit ==
 
 RetransmitSynAck ==
   /\ serverPhase = "SYN-RECEIVED"
-  /\ Transmit(SynAck(isn, rcvNxt))
+  /\ Transmit(SynAck(isn, rcvNxt, Room(buffer)))
   /\ UNCHANGED <<client, server>>
 
 \* No timer repeats an ACK. If the one from Read is lost, the client waits for
@@ -228,11 +233,12 @@ Probe ==
 
 ReceiveProbe(m) ==
   /\ m.type = "Probe" /\ serverPhase = "ESTABLISHED"
-  /\ Transmit(Ack(rcvNxt, buffer))
+  /\ Transmit(Ack(rcvNxt, Room(buffer)))
   /\ UNCHANGED <<client, server>>
 
+\* All that happens without a further call of the client's application.
 Work ==
-  \/ Send \/ Read \/ Retransmit \/ RetransmitSynAck \/ Probe
+  \/ SendData \/ Read \/ Retransmit \/ RetransmitSynAck \/ Probe
   \/ \E m \in messages :
        \/ ReceiveSyn(m) \/ ReceiveSynAck(m) \/ ReceiveOtherSynAck(m)
        \/ EndHandshake(m) \/ ReceiveData(m) \/ ReceiveAck(m)
@@ -263,10 +269,16 @@ NoOverflowInv == Len(buffer) <= BufferSize
 NoPhantomConnectionInv ==
   serverPhase = "ESTABLISHED" => clientPhase \in {"ESTABLISHED", "FIN-WAIT"}
 
-\* Progress needs a network that really loses segments, here all at once.
+\* The server does not end a connection that the client still uses.
+NoHangUpInv == clientPhase = "ESTABLISHED" => serverPhase # "LISTEN"
+
+\* Progress is checked on LossySpec, whose network really loses segments. WF
+\* says that an action which stays enabled is eventually taken. Read is named
+\* again, or endless answers to old SYNs would count as enough work.
 Lose == messages' = {} /\ UNCHANGED <<client, server>>
 LossySpec == Init /\ [][Next \/ Lose]_vars /\ WF_vars(Work) /\ WF_vars(Read)
 
-\* If losses and the client's calls come to an end, every byte is delivered.
+\* <>[] reads "from some time on". If from some time on there is no loss and no
+\* new call, then from some time on all that was written has been read.
 DeliveredProp == <>[][Work]_vars => <>[](delivered = written)
 =============================================================================

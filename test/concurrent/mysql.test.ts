@@ -230,7 +230,7 @@ describe.runIf(findServer('mariadbd'))('MariaDB', () => {
     const to = urlOf('kinds_test');
     await sql(
       `create table \`a b\` (id int auto_increment primary key, f float, d double, big bigint unsigned, bits bit(9), bytes blob, text text,
-        latin char(3) charset latin1, json json, at timestamp(6) null, e enum('2', '1'), p point, twice int as (id * 2), hidden int invisible);
+        latin char(3) charset latin1, json json, at timestamp(6) null, e enum('2', '1'), p point, twice double as (d * 2), hidden int invisible);
       create table child (id int auto_increment primary key, parent int, foreign key (parent) references \`a b\` (id) on delete cascade);
       create trigger logs after insert on child for each row insert into log values (new.id);
       set sql_mode = 'NO_AUTO_VALUE_ON_ZERO';

@@ -81,6 +81,9 @@ export class MysqlAdmin {
       user: decodeURIComponent(this.#url.username),
       password: decodeURIComponent(this.#url.password),
       database: this.database,
+      ...(this.#url.searchParams.get('allowPublicKeyRetrieval') === 'true' && {
+        allowPublicKeyRetrieval: true,
+      }),
       charset: 'utf8mb4_general_ci',
       multipleStatements: true,
       rowsAsArray: true,

@@ -9,7 +9,7 @@ import { Refusal, type RunContext, realYears, type Server } from './server.ts';
 
 /** MySQL has no comment on a database, so the mark is that of an empty procedure. It names the server and the database, so a copy is not marked. */
 const markName = 'lockstep_disposable';
-const markQueries = `select concat('Lockstep: tests may reset ', database(), ' (', md5(concat(@@hostname, @@datadir)), ').');
+const markQueries = `select concat('Lockstep: tests may reset ', database(), ' (', sha2(concat(@@hostname, @@datadir), 256), ').');
   select routine_comment from information_schema.routines where routine_schema = database() and routine_name = '${markName}'`;
 
 /** Drivers and ORMs read the system's databases. */

@@ -53,7 +53,7 @@ export interface Sent {
 
 export interface Played {
   readonly statuses: readonly number[];
-  /** Whether each request has answered with an error. */
+  /** Whether each request has answered with an error, other than the one that the suite got. */
   readonly errors: readonly boolean[];
   readonly sent: readonly Sent[];
   /** The longest time that the application took between two statements. */
@@ -116,7 +116,11 @@ export class Run {
       if (this.#links().some(({ wire }) => wire.isInTransaction))
         throw new Refusal('a repetition leaves a transaction open');
       const statuses = this.#requests.map(({ status }) => status!);
-      const errors = this.#requests.map(({ isError }) => isError!);
+      // A wrong password may answer 401 and count the attempt. That is its usual effect, and no failure.
+      const errors = this.#requests.map(
+        ({ isError, status, member }) =>
+          isError! && (status! < 400 || status !== member.write.status),
+      );
       return { statuses, errors, sent: this.#sent, pauseMillis: this.#pauseMillis };
     } catch (error) {
       await this.#drain();

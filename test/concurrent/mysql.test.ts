@@ -226,7 +226,10 @@ describe.runIf(findServer('mariadbd'))('MariaDB', () => {
   });
 
   test('the adapter puts back every value and counter, and fires no trigger', async () => {
-    await createDatabase('kinds_test', 'create table log (n int) engine MyISAM');
+    await createDatabase(
+      'kinds_test',
+      'create table log (n int); create table plain (n int) engine MyISAM',
+    );
     const to = urlOf('kinds_test');
     await sql(
       `create table \`a b\` (id int auto_increment primary key, f float, d double, big bigint unsigned, bits bit(9), bytes blob, text text,
@@ -241,7 +244,7 @@ describe.runIf(findServer('mariadbd'))('MariaDB', () => {
     );
     const state = () =>
       sql(
-        'checksum table `a b`, child, log; show create table child; select trigger_name, action_statement from information_schema.triggers',
+        'checksum table `a b`, child, log, plain; show create table child; select trigger_name, action_statement from information_schema.triggers',
         to,
       );
     const before = await state();
@@ -249,7 +252,10 @@ describe.runIf(findServer('mariadbd'))('MariaDB', () => {
     onTestFinished(adapter.release);
     const saved = await adapter.save();
     await adapter.rehearse(saved);
-    await sql('insert into child (parent) values (5); delete from `a b`', to);
+    await sql(
+      'insert into child (parent) values (5); delete from `a b`; insert into plain values (1)',
+      to,
+    );
     await adapter.restore(saved, true);
     expect((await sql('insert into child (parent) values (5)', to)).insertId).toBe(1_357_000_001);
     await adapter.restore(saved);

@@ -150,12 +150,15 @@ export class MysqlRows {
 
   async #write(tables: readonly Table[], saved: SavedRows): Promise<void> {
     const { admin } = this;
+    const write = async (table: Table): Promise<void> => {
+      await admin.all(`delete from ${quoted(table.name)}`);
+      for (const sql of insertsOf(table, saved.rows.get(table.name) ?? [])) await admin.all(sql);
+    };
+    // With GTIDs, MySQL refuses a transaction that also changes a table such as MyISAM's.
+    for (const table of tables) if (!table.isTransactional) await write(table);
     await admin.all('begin');
     try {
-      for (const table of tables) {
-        await admin.all(`delete from ${quoted(table.name)}`);
-        for (const sql of insertsOf(table, saved.rows.get(table.name) ?? [])) await admin.all(sql);
-      }
+      for (const table of tables) if (table.isTransactional) await write(table);
       await admin.all('commit');
     } catch (error) {
       await admin.all('rollback').catch(() => {});

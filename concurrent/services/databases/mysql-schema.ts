@@ -16,6 +16,7 @@ interface ForeignKey {
 
 export interface Table {
   readonly name: string;
+  readonly isTransactional: boolean;
   readonly columns: Column[];
   readonly foreignKeys: Map<string, ForeignKey>;
   /** Those for insert and delete, in the order in which they fire. */
@@ -28,7 +29,7 @@ const numberTypes = /^((tiny|small|medium|big)?int|bit|float|double|year)$/;
 export const tableFilter =
   "table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED')";
 
-const schemaQueries = `select table_name from information_schema.tables where ${tableFilter} order by 1;
+const schemaQueries = `select table_name, engine from information_schema.tables where ${tableFilter} order by 1;
   select table_name, column_name, data_type, extra from information_schema.columns
     where table_schema = database() order by ordinal_position;
   select table_name, constraint_name, referenced_table_name, column_name, referenced_column_name
@@ -41,7 +42,16 @@ export async function readSchema(admin: MysqlAdmin): Promise<readonly Table[]> {
   const results = (await admin.all(schemaQueries)) as (readonly string[])[][];
   const [names = [], columns = [], keys = [], triggers = []] = results;
   const tables = new Map<unknown, Table>(
-    names.map(([name = '']) => [name, { name, columns: [], foreignKeys: new Map(), triggers: [] }]),
+    names.map(([name = '', engine]) => [
+      name,
+      {
+        name,
+        isTransactional: engine === 'InnoDB',
+        columns: [],
+        foreignKeys: new Map(),
+        triggers: [],
+      },
+    ]),
   );
   for (const [table, name = '', type = '', extra] of columns)
     tables.get(table)?.columns.push({

@@ -104,7 +104,7 @@ const mutants: readonly Mutant[] = [
     source: `${simple}, section 2.2, phase 2b`,
     harm: 'An older ballot and a newer one choose different values.',
     code: [patch(acceptor, 'accept', 'if (proposal.ballot < promised) return undefined;', '')],
-    spec: brokenSpec('MCPaxosBrokenNoPromise.cfg', 'AgreementInv'),
+    spec: brokenSpec('MCTextbookPaxosBrokenNoPromise.cfg', 'AgreementInv'),
     demonstration: 'a promise stops an older proposal',
   },
   {

@@ -10,14 +10,6 @@ Symmetric == Permutations(Acceptor) \cup Permutations(Value)
 \* The proposer proposes its own value, whatever the acceptors report.
 AnyValue(promises) == Value
 
-\* An acceptor accepts a proposal below its promise.
-AcceptBelowPromise(a, proposal) ==
-    /\ [type |-> "Accept", proposal |-> proposal] \in messages
-    /\ accepted[a].ballot < proposal.ballot
-    /\ accepted' = [accepted EXCEPT ![a] = proposal]
-    /\ Send([type |-> "Accepted", source |-> a, proposal |-> proposal])
-    /\ UNCHANGED promised
-
 \* An acceptor restarts with an empty disk, and takes part as if it were new.
 RestartWithAmnesia(a) ==
     /\ accepted[a] # None

@@ -22,7 +22,7 @@ export { type Violation, sceneOf } from './explore/violation.ts';
 export { checkInductive, type Induction } from './induction.ts';
 export { communityLibrary } from './modules/community-library.ts';
 export { FileError } from './modules/file-access.ts';
-export { setHost, silentHost, withHost, type Host, type WriteMode } from './modules/host.ts';
+export { setHost, silentHost, type Host, type WriteMode } from './modules/host.ts';
 export { proofLibrary } from './modules/proof-library.ts';
 export { nativeModules } from './modules/standard.ts';
 export type { CheckObserver } from './observer.ts';

@@ -44,13 +44,14 @@ async function loadTextbook(protocol: string): Promise<Model> {
     `../../models/${protocol}/textbook.ts`
   );
   if (model === undefined) throw new Error(`models/${protocol}/textbook.ts exports no \`model\``);
-  if (model.configs.length > 0) return model;
+  const { configs, topic } = await loadModel(protocol);
+  const listed = { ...(topic !== undefined && { topic }), ...model };
+  if (model.configs.length > 0) return listed;
   const moduleOf = (file: string): string =>
     rootModule(locateConfig(join(root, 'specs', protocol, file)));
   const own = moduleOf(model.replay.config);
-  const { configs } = await loadModel(protocol);
   return {
-    ...model,
+    ...listed,
     configs: configs.filter(({ file }) => file.startsWith('MCTextbook') || moduleOf(file) === own),
   };
 }

@@ -14,7 +14,7 @@ export const recorded = {
     "MCContention.cfg": [740, 841, 166],
     "MCContentionSlow.cfg": [19532, 30807, 172],
     "MCContentionThreeLarge.cfg": [75549, 97650, 361],
-    "MCCasPaxosRefinesPaxos.cfg": [1513, 5873, 19],
+    "MCCasPaxosRefinesTextbook.cfg": [1513, 5873, 19],
   },
   costs: {
     "messagesPerOperation": 28.6,

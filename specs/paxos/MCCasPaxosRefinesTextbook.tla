@@ -1,4 +1,4 @@
------------------------ MODULE MCCasPaxosRefinesPaxos -----------------------
+--------------------- MODULE MCCasPaxosRefinesTextbook ---------------------
 (***************************************************************************)
 (* CASPaxos is single-decree Paxos on the first request of its register.   *)
 (* Later requests extend the chosen state, and never change that one.      *)

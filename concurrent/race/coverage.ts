@@ -17,8 +17,12 @@ export interface PairAccount {
   readonly remarks: string[];
 }
 
+export const outOfTime = 'the time was used up';
+
 export class Coverage {
   requestCount = 0;
+  /** Whether a pair was left out for lack of time, even if it has a variant that was raced. */
+  isOutOfTime = false;
   /** The routes that have changed rows. */
   readonly writing = new Set<string>();
   /** The routes whose method is meant to write, whether or not they did. */
@@ -41,6 +45,7 @@ export class Coverage {
 
   note(name: string, outcome: Outcome, reason?: string): void {
     const account = this.account(name);
+    this.isOutOfTime ||= reason === outOfTime;
     if (outcomes.indexOf(outcome) < outcomes.indexOf(account.outcome)) return;
     if (outcome !== account.outcome || account.reason === undefined)
       Object.assign(account, { outcome, reason });

@@ -30,8 +30,11 @@ export async function requireOwnDatabase(adapter: Adapter, isDisposable: boolean
 /** A write that the proxy cannot hold back would be lost when the rows are put back. */
 export async function requireNoBypass(adapter: Adapter, proxy: DatabaseProxy): Promise<void> {
   if ([...proxy.links].some(({ wire }) => wire.isOpaque)) throw new Refusal(encrypted);
-  const isBypassed = async (): Promise<boolean> =>
-    hasOtherClient(adapter.address, await adapter.clientPorts());
+  const isBypassed = async (): Promise<boolean> => {
+    const ports = await adapter.clientPorts();
+    // Connections over a Unix socket have no ports, and can only be counted. One is the adapter's.
+    return ports.length > proxy.links.size + 1 || hasOtherClient(adapter.address, ports);
+  };
   if ((await isBypassed()) && (await sleep(closingMillis).then(isBypassed)))
     throw new Refusal('another program is connected to the database, and its writes could be lost');
 }

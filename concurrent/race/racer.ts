@@ -5,7 +5,7 @@
 
 import { Refusal } from '../services/databases/server.ts';
 import type { Agents } from './agents.ts';
-import { Coverage } from './coverage.ts';
+import { Coverage, outOfTime } from './coverage.ts';
 import type { Adapter, Saved } from './databases/adapter.ts';
 import { describeRace, nameOf, type Race } from './describe-race.ts';
 import { requireNoBypass } from './guard.ts';
@@ -24,7 +24,6 @@ const partnersMax = 4;
 const quietMillis = 15;
 const lateMillisMax = 2000;
 
-export const outOfTime = 'the time was used up';
 const interrupted = 'the command was interrupted';
 
 export interface RacerOptions {
@@ -47,6 +46,8 @@ export class Racer implements CommandMethods {
   readonly traffic: Traffic;
   /** Set if the rows could not be put back. Nothing is raced after that. */
   damage: string | undefined;
+  /** Set if a program connected during a race, so that its writes may have been undone. */
+  hadOtherClient = false;
 
   readonly #adapter: Adapter;
   readonly #proxy: DatabaseProxy;
@@ -205,6 +206,9 @@ export class Racer implements CommandMethods {
       await adapter.rehearse(state);
       found = state;
       await action(state);
+      await requireNoBypass(adapter, this.#proxy).catch(() => {
+        this.hadOtherClient = true;
+      });
     } finally {
       if (found !== undefined) await this.#putBack(found);
       this.traffic.claim = undefined;

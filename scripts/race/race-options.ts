@@ -11,14 +11,23 @@ export interface RaceOptions {
   readonly json?: boolean;
 }
 
+/** curl's `-u` takes `name:password`. */
+function takesSecret(flag: string, value: string): boolean {
+  if (flag === '-u' || flag === '--user') return value.includes(':');
+  return /^--[\w-]+$/.test(flag) && isSecretName(flag) && !value.startsWith('-');
+}
+
 /** A password in a URL, and the value of a flag or a variable that is named like a secret. */
 function withoutSecrets(word: string, at: number, words: readonly string[]): string {
-  const flag = /^--([\w-]+)$/.exec(words[at - 1] ?? '')?.[1];
-  if (flag !== undefined && isSecretName(flag) && !word.startsWith('-')) return '***';
+  if (takesSecret(words[at - 1] ?? '', word)) return '***';
   return word
+    .replace(/(?<=(?:^|\s)(--?[\w-]+)\s+)('[^']*'|"[^"]*"|\S+)/g, (value, flag) =>
+      takesSecret(flag, value) ? '***' : value,
+    )
     .replace(/(:\/\/[^:/@\s]*:)\S*@/g, '$1***@')
-    .replace(/([\w-]+)(=|: )((?:Bearer |Basic )?[^\s&'"=]+)(?![^\s&]*=\w)/g, (all, name, sign) =>
-      isSecretName(name) ? `${name}${sign}***` : all,
+    .replace(
+      /([\w-]+)(=|: )((?:Bearer |Basic |Token )?[^\s&'"=]+)(?![^\s&]*=\w)/g,
+      (all, name, sign) => (isSecretName(name) ? `${name}${sign}***` : all),
     )
     .replace(/\beyJ[\w.-]+/g, (token) => redact(token, [token]));
 }

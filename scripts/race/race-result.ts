@@ -2,7 +2,7 @@
 import type { PairAccount } from '../../concurrent/race/coverage.ts';
 import type { Adapter } from '../../concurrent/race/databases/adapter.ts';
 import type { Race } from '../../concurrent/race/describe-race.ts';
-import { outOfTime, type Racer } from '../../concurrent/race/racer.ts';
+import type { Racer } from '../../concurrent/race/racer.ts';
 import { showAddress } from '../../concurrent/services/network.ts';
 import type { Verdict } from '../../harness/conformance/api.ts';
 import { exitCodeOf, exitCodes } from '../command/exit-codes.ts';
@@ -71,6 +71,8 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
     racer.damage && `The rows could not be put back: ${racer.damage}. Reset the database.`,
     racer.traffic.hasLateWrites &&
       'A repeated request wrote long after its answer, and that write was not undone.',
+    racer.hadOtherClient &&
+      'Another program connected during a race. If it wrote rows then, they were undone.',
     ending.isInterrupted && 'The command was interrupted.',
     hasFailed &&
       `The command failed with ${ending.signal ?? `exit code ${ending.exitCode}`}.${
@@ -78,7 +80,7 @@ function problemsOf(racer: Racer, { ending, options }: Circumstances): readonly 
           ? ' If it passes alone, its tests depend on state in memory, which is not put back.'
           : ''
       }`,
-    [...pairs.values()].some(({ reason }) => reason === outOfTime) &&
+    racer.coverage.isOutOfTime &&
       `${options.seconds} s were not enough for all pairs. Raise --seconds.`,
     ...missed.map((name) => `${name} was not raced.`),
   ].filter((text) => typeof text === 'string');

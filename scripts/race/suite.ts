@@ -22,11 +22,18 @@ interface SuiteOptions {
   stop(): Promise<void>;
 }
 
+function quotedForCmd(word: string): string {
+  return /^[\w.:/\\=@+-]+$/.test(word) ? word : `"${word.replaceAll('"', '""')}"`;
+}
+
 export async function runSuite(words: readonly string[], options: SuiteOptions): Promise<Ending> {
   const { agent, settings, json, stop } = options;
-  const child = spawn(words[0]!, words.slice(1), {
+  // On Windows, npm is a script for the shell, and Node joins a shell's words without quoting them.
+  const shell = process.platform === 'win32';
+  const [program, ...args] = shell ? words.map(quotedForCmd) : words;
+  const child = spawn(program!, args, {
     stdio: ['inherit', json ? 2 : 'inherit', 'inherit'],
-    shell: process.platform === 'win32',
+    shell,
     env: {
       ...process.env,
       NODE_OPTIONS: `--require ${JSON.stringify(agent)} ${process.env.NODE_OPTIONS ?? ''}`,

@@ -3,7 +3,7 @@
  * modules, so it needs to know no framework and no driver.
  */
 import net from 'node:net';
-import { setImmediate as turn } from 'node:timers/promises';
+import timers from 'node:timers/promises';
 import {
   type AgentMethods,
   type CommandMethods,
@@ -20,6 +20,9 @@ import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
 import { lastPlaces } from './source-lines.ts';
 import { works } from './work.ts';
+
+/** Taken now, because a test's fake timers replace it. */
+const { setImmediate: turn } = timers;
 
 const methods: AgentMethods = {
   pause: setPaused,

@@ -3,7 +3,7 @@
  * do not fire. So neither a test's timeout nor a periodic job notices the race.
  */
 import { performance } from 'node:perf_hooks';
-import { setTimeout as sleep } from 'node:timers/promises';
+import promises from 'node:timers/promises';
 import { isCalledByApplication } from './source-lines.ts';
 import { current, patch, type Work } from './work.ts';
 
@@ -12,6 +12,8 @@ const pausedFromMillis = 500;
 /** A request has not ended until the timers of the application up to this length have fired. */
 const awaitedUpToMillis = 1000;
 
+/** Taken now, because a test's fake timers replace them. */
+const { setTimeout: sleep } = promises;
 const now = performance.now.bind(performance);
 const waiting: (() => void)[] = [];
 let pausedAt: number | undefined;

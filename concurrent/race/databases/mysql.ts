@@ -6,6 +6,10 @@ import { keywordsOf, withoutValues } from '../../services/databases/mysql-text.t
 import { Backlog, Refusal } from '../../services/databases/server.ts';
 import type { Adapter, Statement, Wire } from './adapter.ts';
 
+/** A write that names the database of its table, which need not be that of the connection. */
+const qualifiedTarget =
+  /^\s*(?:update|insert|replace|delete)(?:\s+(?:ignore|into|from))*\s+`?([\w$-]+)`?\./i;
+
 const noSuchDatabase = 1049;
 /** A query may write through a stored function, so only the usual built-in ones are trusted. */
 const unknownCall =
@@ -59,7 +63,7 @@ class MysqlWire implements Wire {
         bytes: command.bytes,
         text: sql && withoutValues(sql),
         mayWrite: sql !== undefined && mayWrite(sql),
-        database: command.database,
+        database: qualifiedTarget.exec(sql ?? '')?.[1] ?? command.database,
       };
       this.#commands.set(statement, command);
       return statement;

@@ -1,6 +1,8 @@
 import pg from 'pg';
 import { describe, expect, test } from 'vitest';
+import { Coverage, outOfTime } from '../../../concurrent/race/coverage.ts';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
+import { commandWith } from '../../../scripts/race/race-options.ts';
 import { serve } from '../../concurrent/servers.ts';
 import {
   fixture,
@@ -54,6 +56,11 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(ran.stdout).toContain('[vacuous]');
   });
 
+  test('is not stopped by the fake timers of a test', async () => {
+    const result = resultOf(await race(folder, await newDatabase(), fixture('timers'), '--json'));
+    expect(outcomesOf(result)).toEqual({ 'POST /notes': 'ok' });
+  });
+
   test("does not start the command on a database that looks like somebody's work", async () => {
     const database = await newDatabase('production');
     await query(database, 'create table customers as select 1 as id');
@@ -71,4 +78,22 @@ test.each([
   const { code, stderr } = await race(folder, database, fixture('rows'));
   expect(stderr).toMatch(message);
   expect(code).toBe(64);
+});
+
+test.each([
+  [['newman run api.json --postman-api-key hunter2']],
+  [['curl', '-u', 'admin:hunter2']],
+  [['curl -u admin:hunter2']],
+  [['curl', '-H', 'Authorization: Token hunter2']],
+])('the command that repeats %j has no secret', (words) => {
+  const line = commandWith(['sh', ...words], { seconds: 1 }, []);
+  expect(line).toContain('***');
+  expect(line).not.toContain('hunter2');
+});
+
+test('a variant that got no time counts, although its route was raced', () => {
+  const coverage = new Coverage([]);
+  coverage.note('POST /orders', 'ok');
+  coverage.note('POST /orders', 'skipped', outOfTime);
+  expect(coverage.isOutOfTime).toBe(true);
 });

@@ -106,7 +106,11 @@ const seats = (way: 'undoes' | 'checks' | 'sheds') => (env: Env) => {
 };
 
 describe.each([Seats, 'serial'])('a refusal under %s', (object) => {
-  const options = { calls: { book: { count: fc.constantFrom(1, 9) } }, refusals: /free|open/, object };
+  const options = {
+    calls: { book: { count: fc.constantFrom(1, 9) } },
+    refusals: /free|open/,
+    object,
+  };
 
   test('must be due where it occurs', async () => {
     expect((await check({ ...options, create: seats('undoes') })).verdict).toBe('violation');

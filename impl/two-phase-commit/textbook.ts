@@ -1,6 +1,7 @@
 /**
  * Two-phase commit as the textbook has it. Each action of TextbookTwoPhaseCommit.tla is a function
  * of the same name, which returns `undefined` if a guard is false. Each variable is a field.
+ * A guard that a message is in `messages` has no line here: the message's arrival calls `receive`.
  */
 import type { Effect, NodeId, Program, Protocol, Step } from '../protocol.ts';
 
@@ -36,6 +37,9 @@ export interface Operation {
 type Effects = Effect<Message, Phase | Decision>;
 
 const tm = 'tm';
+
+/** How long the coordinator waits for the votes after it starts, in ticks of its clock. */
+const deadlineTicks = 30;
 
 function persist(record: Phase | Decision): Effects {
   return { kind: 'persist', record };
@@ -73,6 +77,7 @@ function countVote(state: Coordinator, rm: NodeId): Step<Coordinator, Effects> |
 /** @spec TextbookTwoPhaseCommit!DecideCommit */
 function decideCommit(state: Coordinator): Step<Coordinator, Effects> | undefined {
   if (state.decision !== 'none') return undefined;
+  // Only participants vote, so this is the guard `votes = RM`.
   if (state.votes.size < state.participants.length) return undefined;
   return {
     state: { ...state, decision: 'committed', votes: new Set() },
@@ -91,13 +96,14 @@ function decideAbort(state: Coordinator): Step<Coordinator, Effects> | undefined
 
 /** @spec TextbookTwoPhaseCommit!Commit */
 function commit(state: Participant): Step<Participant, Effects> | undefined {
-  if (state.phase === 'committed') return undefined; // A duplicate needs no second record.
+  // No guard of the module: a duplicate would change nothing, so it needs no second record.
+  if (state.phase === 'committed') return undefined;
   return { state: { ...state, phase: 'committed' }, effects: [persist('committed')] };
 }
 
 /** @spec TextbookTwoPhaseCommit!Abort */
 function abort(state: Participant): Step<Participant, Effects> | undefined {
-  if (state.phase === 'aborted') return undefined;
+  if (state.phase === 'aborted') return undefined; // a duplicate, as in `commit`
   return { state: { ...state, phase: 'aborted' }, effects: [persist('aborted')] };
 }
 
@@ -111,7 +117,7 @@ function restart(
 ): Step<Coordinator, Effects> {
   return {
     state: { participants, decision: records.at(-1) ?? 'none', votes: new Set() },
-    effects: [{ kind: 'setTimer', timer: 'deadline', ticks: 30 }],
+    effects: [{ kind: 'setTimer', timer: 'deadline', ticks: deadlineTicks }],
   };
 }
 
@@ -121,6 +127,8 @@ function coordinator(participants: readonly NodeId[]): Program<Coordinator, Mess
   return {
     start: (_, records) => restart(participants, records as readonly Decision[]),
     receive(state, { source }) {
+      // Only Yes reaches the coordinator. The last vote is two actions in a row, and `countVote`
+      // has no effects to keep.
       const counted = countVote(state, source);
       return counted && (decideCommit(counted.state) ?? counted);
     },
@@ -129,6 +137,7 @@ function coordinator(participants: readonly NodeId[]): Program<Coordinator, Mess
 }
 
 const participant: Program<Participant, Message, Phase | Decision, Operation> = {
+  // A participant's restart changes no variable, so it is no action.
   start: (self, records) => ({
     state: { self, phase: (records.at(-1) ?? 'working') as Phase },
     effects: [],

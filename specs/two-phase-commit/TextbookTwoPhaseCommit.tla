@@ -7,6 +7,10 @@
 (* time, any number of times, or never: the network may delay, duplicate,  *)
 (* reorder and lose it. `phase' and `decision' are on disk. So a crashed   *)
 (* node is only a slow one, except that the coordinator forgets its votes. *)
+(*                                                                         *)
+(* Left out: resending, acknowledgements, asking for the decision, and any *)
+(* liveness property. A crash between writing and sending counts as a lost *)
+(* message, and one lost Commit blocks its participant for ever.           *)
 (***************************************************************************)
 CONSTANTS
     RM,         \* the participants ("resource managers")
@@ -40,7 +44,8 @@ ToAll(type) == {Message(type, TM, rm) : rm \in RM}
 
 ----------------------------------------------------------------------------
 \* Phase 1. A participant makes its work durable, and votes yes. It thereby
-\* promises to commit if it is told to.
+\* promises to commit if it is told to. The coordinator sends no request to
+\* prepare: the application asks each participant.
 Prepare(rm) ==
     /\ phase[rm] = "working"
     /\ phase' = [phase EXCEPT ![rm] = "prepared"]
@@ -54,7 +59,8 @@ Refuse(rm) ==
     /\ phase' = [phase EXCEPT ![rm] = "aborted"]
     /\ UNCHANGED <<decision, votes, messages>>
 
-\* The coordinator receives a yes.
+\* The coordinator receives a yes. A decision clears `votes' and ends the
+\* counting only to keep the states few: no property depends on that.
 CountVote(rm) ==
     /\ decision = "none"
     /\ Message("Yes", rm, TM) \in messages
@@ -107,7 +113,8 @@ Spec == Init /\ [][Next]_vars
 ConsistentInv ==
     \A a, b \in RM : ~(phase[a] = "committed" /\ phase[b] = "aborted")
 
-\* A participant that has committed or aborted never changes its mind.
+\* A participant that has committed or aborted never changes its mind. This
+\* is a property of steps, not of states: phase' is `phase' after the step.
 StableProp ==
     [][\A rm \in RM :
         phase[rm] \in {"committed", "aborted"} => phase'[rm] = phase[rm]]_phase

@@ -141,6 +141,7 @@ const cases: readonly Case[] = [
       'specs/lamp/Lamp.tla': lamp,
       'impl/lamp/lamp.ts': '/** @spec Lamp!Set */\nexport function set() {}',
       'models/lamp/mapping.ts': "export const actions = { crash: () => ['Bursting'] };",
+      'models/lamp/textbook.ts': "export const actions = { crash: () => ['Burst'] };",
     },
     findings: [
       'specs/lamp/Lamp.tla: Switch has no function in impl/lamp and is not in models/lamp/mapping.ts',

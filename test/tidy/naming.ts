@@ -85,15 +85,19 @@ export function actionsImplemented(tree: Tree): readonly Finding[] {
   return [...new Set(tags.map(({ protocol }) => protocol))].flatMap((protocol) => {
     const modules = modulesOf(tree, protocol);
     const textOf = (module: string) => tree.get(modules.get(module) ?? '') ?? '';
-    const mapping = [...tree]
-      .filter(([file]) => file.startsWith(`models/${protocol}/`) && /mapping|textbook/.test(file))
-      .map(([, source]) => source)
-      .join('\n');
+    const mappingOf = (module: string): string => {
+      const pattern = module.startsWith('Textbook') ? /mapping|textbook/ : /mapping/;
+      return [...tree]
+        .filter(([file]) => file.startsWith(`models/${protocol}/`) && pattern.test(file))
+        .map(([, source]) => source)
+        .join('\n');
+    };
     return [...modules].flatMap(([module, path]) => {
       if (!/^Next\s*==/m.test(textOf(module))) return [];
       const parts = withExtended(module, textOf);
       const tagged = tags.filter((tag) => tag.protocol === protocol && parts.has(tag.module));
       if (tagged.length === 0) return [];
+      const mapping = mappingOf(module);
       return actionsOfNext([...parts].map(textOf).join('\n'))
         .filter((action) => !tagged.some((tag) => tag.action === action))
         .filter((action) => !new RegExp(`['"\`]${action}['"\`]`).test(mapping))

@@ -175,7 +175,7 @@ export function perform(
   if (crashAfter === undefined) return { world: done.world, effects, skipped: [], lost: done.lost };
   // Even if the node's last effect was a halt, the machine still crashes.
   const skipped = all.slice(crashAfter);
-  const crashed = crash(withUnsent(done.world, effects, skipped), self, kept);
+  const crashed = crash(withUnsent(done.world, self, effects, skipped), self, kept);
   const lost = [...done.lost, ...crashed.lost];
   return { world: crashed.world, effects, skipped, lost };
 }
@@ -184,7 +184,12 @@ export function perform(
  * See `WorldOptions.countsUnsent`. Only the messages before the next write count, so the result is
  * that of a slightly later crash whose messages are lost.
  */
-function withUnsent(world: World, done: readonly Effect[], skipped: readonly Effect[]): World {
+function withUnsent(
+  world: World,
+  self: NodeId,
+  done: readonly Effect[],
+  skipped: readonly Effect[],
+): World {
   if (world.options.countsUnsent !== true) return world;
   if (!done.some(({ kind }) => kind === 'persist' || kind === 'send')) return world;
   let { network } = world;
@@ -194,7 +199,12 @@ function withUnsent(world: World, done: readonly Effect[], skipped: readonly Eff
       network = { ...network, everSent };
     } else if (!['setTimer', 'cancelTimer', 'complete'].includes(effect.kind)) break;
   }
-  return changed(world, { network });
+  if (world.options.network !== 'set') return changed(world, { network });
+  // A `set` network would deliver whatever `everSent` holds.
+  const added = network.everSent.slice(world.network.everSent.length);
+  if (added.length === 0) return world;
+  const node = nodeOf(world, self);
+  return withNode(world, self, { ...node, unsent: [...(node.unsent ?? []), ...added] });
 }
 
 function uptoHalt(effects: readonly Effect[]): readonly Effect[] {

@@ -8,6 +8,7 @@ import type { Event } from '../../simulation/event.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { type ReportOptions, reportRun, reportUncovered } from '../explain/failure.ts';
 import { stateLines } from '../mapping/difference.ts';
+import { withModule } from '../mapping/named-variables.ts';
 import { bindWhole, type Session, type SessionCache } from '../mapping/session.ts';
 import type { Model, Waiver } from '../model/model.ts';
 import { hasSpecification } from '../model/no-specification.ts';
@@ -48,7 +49,10 @@ const listedMax = 3;
 /**
  * `spec` must be loaded with the configuration of `model.refine`. Throws MappingError if the mapping does not match it.
  */
-export function refine(given: Model, spec: Spec, options: RefineOptions = {}): RefineResult {
+export function refine(stated: Model, spec: Spec, options: RefineOptions = {}): RefineResult {
+  // Until a specification is loaded, a mapping by name is only called after a configuration.
+  const isByName = stated.refine.mapping === undefined && stated.mapping.byName !== undefined;
+  const given = isByName ? { ...stated, mapping: withModule(spec, stated.mapping) } : stated;
   const model = withRefineChecks(given);
   const clock = options.clock ?? (() => performance.now());
   const begun = clock();

@@ -48,6 +48,8 @@ export interface Forbidden {
   readonly broken?: { readonly name: string; readonly to: State };
   /** No action allows the step. `actions` has those that come closest, if any. */
   readonly isInferred?: true;
+  /** The search for actions stopped at a limit, so a longer sequence may allow the step. */
+  readonly isCut?: true;
 }
 
 export type Explained = Stutter | Allowed | Forbidden;

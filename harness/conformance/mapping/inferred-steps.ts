@@ -10,15 +10,23 @@ import type { World } from '../../simulation/world.ts';
 import type { Spec, State, Successor } from '../../tla/spec.ts';
 import { argumentAt, imagesOf, isFunction, Tag, type Value } from '../../tla/values/value.ts';
 import type { Mapping, Origin } from '../model/mapping.ts';
-import { actionKey, isInterrupted, type NamedAction } from './dictionary.ts';
+import {
+  actionKey,
+  type Dictionary,
+  isInterrupted,
+  MappingError,
+  type NamedAction,
+} from './dictionary.ts';
 import { differences } from './difference.ts';
 import type { Allowed, Explained, Forbidden } from './explained.ts';
 import { brokenProperty } from './named-steps.ts';
 import { runningAction } from './running-action.ts';
 import type { StateTable } from './state-table.ts';
 
-/** The most actions of one event, and the most states whose successors are listed for it. */
-const [actionsMax, statesMax] = [8, 200];
+/** The most actions of one event. */
+const actionsMax = 8;
+/** The most states whose successors are listed for it: enough for those actions in any order. */
+const statesMax = 2 ** actionsMax;
 /** So many actions of an event may change a variable that has its old value afterwards. */
 const detoursMax = 2;
 /** The states of a failed search from which the action at fault is sought. */
@@ -32,22 +40,31 @@ export function isInferred({ byName, actions }: Mapping, { event }: Applied): bo
   return actions[event.type] === undefined || (isInterrupted(event) && actions.crash === undefined);
 }
 
-/** The actions with arguments that change no variable, such as reads. Only a rule can name one. */
-export function unseenActions({
-  spec,
-  mapping,
-}: Pick<Bound, 'spec' | 'mapping'>): readonly string[] {
-  if (mapping.byName === undefined || Object.keys(mapping.actions).length > 0) return [];
+/** Whether the node is up before and after the step, so it is neither a crash nor a restart. */
+export function isOrdinary({ before, after, node }: Applied): boolean {
+  return before.nodes.get(node)?.up === true && after.nodes.get(node)?.up === true;
+}
+
+/**
+ * The actions with arguments that change no variable, such as reads, except the `evaluated` ones.
+ * Only a rule can name one.
+ */
+export function unseenActions(
+  { spec, mapping }: Pick<Bound, 'spec' | 'mapping'>,
+  evaluated: (action: string) => boolean,
+): readonly string[] {
+  if (mapping.byName === undefined) return [];
   return spec.steps.flatMap((name) => {
     const action = spec.actions.get(name);
     const isRead = action?.parameters.length && action.writes().length === 0;
-    return isRead ? [`${name} (it changes no variable)`] : [];
+    return isRead && !evaluated(name) ? [`${name} (it changes no variable)`] : [];
   });
 }
 
 interface Bound {
   readonly spec: Spec;
   readonly mapping: Mapping;
+  readonly dictionary: Dictionary;
   readonly states: StateTable;
   readonly stateOf: (world: World) => State;
   /** Without it, every step is searched for again. */
@@ -58,16 +75,31 @@ interface Goal {
   readonly from: State;
   readonly to: State;
   readonly node: NodeId;
+  /** The names of the actions that cannot explain the step. */
+  readonly excluded: readonly string[];
 }
 
 /** Throws EvaluationError if the successors of a state cannot be listed. */
 export function inferStep(bound: Bound, step: Applied, from: State, to: State): Explained {
   if (from === to) return { kind: 'stutter' };
-  const goal = { from, to, node: step.node };
+  const goal = { from, to, node: step.node, excluded: crashActions(bound, step) };
   const ofCrash = isInterrupted(step.event) ? asStepAndCrash(bound, step, goal) : undefined;
   if (ofCrash?.kind === 'actions') return ofCrash;
   const direct = answerFor(bound, goal, step);
   return direct.kind === 'actions' ? direct : (ofCrash ?? direct);
+}
+
+/** What the rule for `crash` would name if the node crashed instead of taking this step. */
+function crashActions({ mapping, dictionary }: Bound, step: Applied): readonly string[] {
+  if (mapping.actions.crash === undefined || !isOrdinary(step)) return [];
+  try {
+    const crash = applyDetailed(step.before, { type: 'crash', node: step.node });
+    return crash === undefined ? [] : dictionary.actionsOf(crash).map(({ name }) => name);
+  } catch (error) {
+    // The rule need not cover a node that never crashes. A real crash reports the error.
+    if (error instanceof MappingError) return [];
+    throw error;
+  }
 }
 
 /** An interrupted step that has left a trace, as the whole step and then a crash. */
@@ -93,13 +125,14 @@ function asStepAndCrash(bound: Bound, step: Applied, goal: Goal): Allowed | Forb
 function answerFor(bound: Bound, goal: Goal, step?: Applied): Allowed | Forbidden {
   const { spec, states, answers } = bound;
   const cached = (name: string, compute: () => Allowed | Forbidden): Allowed | Forbidden => {
-    const key = `${states.idOf(goal.from)}>${states.idOf(goal.to)} by ${goal.node} ${name}`;
+    const change = `${states.idOf(goal.from)}>${states.idOf(goal.to)}`;
+    const key = `${change} by ${goal.node} without ${goal.excluded} ${name}`;
     const answer = answers?.get(key) ?? compute();
     if (answers?.size === answersMax) answers.clear();
     answers?.set(key, answer);
     return answer;
   };
-  let visited: readonly Path[] | undefined;
+  let visited: Tried | undefined;
   const found = cached('', () => {
     const result = search(bound, goal);
     if ('kind' in result) return brokenProperty(spec, result) ?? result;
@@ -110,8 +143,9 @@ function answerFor(bound: Bound, goal: Goal, step?: Applied): Allowed | Forbidde
   if (found.broken !== undefined) return found;
   const name = step && runningAction(step, spec.steps);
   return cached(`as ${name}`, () => {
-    const paths = visited ?? (search(bound, goal) as readonly Path[]);
-    return nearestAction(spec, goal, paths.slice(0, suspectsMax), name);
+    const { paths, isCut } = visited ?? (search(bound, goal) as Tried);
+    const nearest = nearestAction(spec, goal, paths.slice(0, suspectsMax), name);
+    return isCut ? { ...nearest, isCut } : nearest;
   });
 }
 
@@ -126,14 +160,21 @@ function namedAfterFunction(found: Allowed, step: Applied): Allowed {
 
 type Path = Required<Omit<Allowed, 'kind'>>;
 
+interface Tried {
+  readonly paths: readonly Path[];
+  /** Whether a limit has left a path untried. */
+  readonly isCut: boolean;
+}
+
 /** Breadth-first, so the fewest actions are found. If there are none, returns what it has tried. */
-function search({ spec, mapping, states }: Bound, goal: Goal): Allowed | readonly Path[] {
+function search({ spec, mapping, states }: Bound, goal: Goal): Allowed | Tried {
   const node = spec.toValue(goal.node);
   const paths: Path[] = [{ actions: [], path: [goal.from], equivalents: [] }];
   const seen = new Set([goal.from]);
+  let isCut = false;
   for (const [count, earlier] of paths.entries()) {
-    if (count === statesMax || earlier.actions.length === actionsMax) break;
-    const successors = spec.successors(earlier.path.at(-1) as State);
+    if (count === statesMax || earlier.actions.length === actionsMax) return { paths, isCut: true };
+    const successors = usable(goal, spec.successors(earlier.path.at(-1) as State));
     const pathTo = (state: State): Path => {
       const alike = actionsBetween(successors, state);
       return {
@@ -149,18 +190,26 @@ function search({ spec, mapping, states }: Bound, goal: Goal): Allowed | readonl
       const [from, to] = [goal.from[index] as Value, goal.to[index] as Value];
       if (value === from || value === to) return true;
       const origin = mapping.origins?.[index] as Origin;
-      return (
-        (mayDetour || from !== to) && isOwnChange(origin, goal.node, { node, from, to, value })
-      );
+      return isOwnChange(origin, goal.node, { node, from, to, value });
     };
+    const isDetour = (value: Value, index: number): boolean =>
+      value !== goal.from[index] && goal.from[index] === goal.to[index];
     for (const { state } of successors) {
       if (!state.every(isOnTheWay)) continue;
+      if (!mayDetour && state.some(isDetour)) {
+        isCut ||= !paths.some(({ path }) => isSame(path.at(-1) as State, state));
+        continue;
+      }
       const next = states.canonical(state);
       if (!seen.has(next)) paths.push(pathTo(next));
       seen.add(next);
     }
   }
-  return paths;
+  return { paths, isCut };
+}
+
+function usable({ excluded }: Goal, successors: readonly Successor[]): readonly Successor[] {
+  return successors.filter(({ action }) => !excluded.includes(action));
 }
 
 /** Whether an action of this node could give the variable `value` on its way to `to`. */
@@ -231,7 +280,7 @@ function nearestAction(
   }
   for (const earlier of paths) {
     const from = earlier.path.at(-1) as State;
-    for (const candidate of [...spec.successors(from), ...spec.nearMisses(from)]) {
+    for (const candidate of usable(goal, [...spec.successors(from), ...spec.nearMisses(from)])) {
       const { action, args, state } = candidate;
       if (spec.actions.get(action)?.parameters.length !== args.length) continue;
       if (name === undefined ? isSame(state, from) : action !== name) continue;

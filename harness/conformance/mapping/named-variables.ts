@@ -6,6 +6,7 @@
 import type { NodeId } from '../../../impl/protocol.ts';
 import { filesOf } from '../../simulation/disk.ts';
 import { assumptionOf } from '../../simulation/link.ts';
+import { send } from '../../simulation/network.ts';
 import { ask } from '../../simulation/step.ts';
 import type { NodeWorld, World } from '../../simulation/world.ts';
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
@@ -136,7 +137,7 @@ function abstractionBy(
     }
   };
   return (given) => {
-    const world = withRecoveredStates(given);
+    const world = withUnsentMessages(withRecoveredStates(given));
     return Object.fromEntries(origins.map((origin) => [origin.variable, read(origin, world)]));
   };
 }
@@ -149,6 +150,15 @@ function refuseFifoLinks(world: World): void {
   throw new TypeError(
     `messages holds only what is sent on unordered links, but ${queued.type} travels on a FIFO link; state messages in \`variables\``,
   );
+}
+
+/** What a crash has cut off counts as sent, although it can never be delivered. */
+function withUnsentMessages(world: World): World {
+  const unsent = [...world.nodes.values()].flatMap((node) => node.unsent ?? []);
+  if (unsent.length === 0) return world;
+  let { network } = world;
+  for (const message of unsent) network = send(world, network, message) ?? network;
+  return { ...world, network };
 }
 
 /** Throws ProgramError if a program cannot start from its records. */

@@ -30,5 +30,6 @@ export function stepCounter(ledger: Ledger, { scope, mapping }: Session): OnStep
     for (const fault of byShape.get(shape) ?? []) ledger.add('faults', fault);
     if (answer.kind === 'actions') ledger.add('specification', mapping.module);
     ledger.addActions(answer);
+    ledger.addInferred(step, answer);
   };
 }

@@ -5,6 +5,7 @@ import { enabledEvents } from '../../simulation/enabled.ts';
 import type { Fault } from '../../simulation/fault.ts';
 import { hasFairness } from '../../tla/fair-steps.ts';
 import { checkedActions, type Explained } from '../mapping/explained.ts';
+import { isOrdinary } from '../mapping/inferred-steps.ts';
 import { timerKind } from '../model/common-properties.ts';
 import type { Model, Scope } from '../model/model.ts';
 import type { Account, AccountKind } from '../result/accounts.ts';
@@ -38,6 +39,8 @@ const probedRunsMax = 3;
 export class Ledger {
   readonly #entries = new Map<string, Entry>();
   readonly #models = new WeakSet<Declaring>();
+  /** The inferred actions that have explained a crash, and those of ordinary steps. */
+  readonly #inferred = { crash: new Set<string>(), ordinary: new Set<string>() };
   readonly #isSearch: boolean;
   #probedRuns = 0;
   /** Sees every run that is added, also a failing one, and has accounts of its own. */
@@ -82,6 +85,24 @@ export class Ledger {
     if (answer.kind !== 'stutter') return;
     for (const name of answer.optional ?? []) add(name, 0, 0);
     for (const name of answer.excused ?? []) add(name, 0, 1);
+  }
+
+  hasEvaluated(action: string): boolean {
+    return (this.#entry('actions', action)?.count ?? 0) > 0;
+  }
+
+  /** Names an action that is inferred for crashes and for other steps, where it may hide a bug. */
+  addInferred(step: Applied, answer: Explained, prefix = ''): void {
+    if (answer.kind !== 'actions' || answer.equivalents === undefined) return;
+    const isCrash = step.event.type === 'crash';
+    if (!isCrash && !isOrdinary(step)) return;
+    const { crash, ordinary } = this.#inferred;
+    for (const action of answer.actions) {
+      const name = prefix + action.name;
+      (isCrash ? crash : ordinary).add(name);
+      if (crash.has(name) && ordinary.has(name))
+        this.declareFormulas([`${name} (it explains both crashes and other steps)`]);
+    }
   }
 
   /** The model with node properties that count their evaluations here, for searches that make no checked runs. */
@@ -152,7 +173,11 @@ export class Ledger {
     for (const [index, name] of declared.specification(model).entries()) {
       const { explained = [] } = [run, ...further][index] ?? {};
       this.add('specification', name, explained.filter(({ kind }) => kind === 'actions').length);
-      for (const answer of explained) this.addActions(answer, index === 0 ? '' : `${name}!`);
+      const prefix = index === 0 ? '' : `${name}!`;
+      for (const [at, answer] of explained.entries()) {
+        this.addActions(answer, prefix);
+        this.addInferred(steps[at] as Applied, answer, prefix);
+      }
     }
     for (const kind of ['invariants', 'stepProperties'] as const)
       for (const [index, name] of declared[kind](model).entries())

@@ -35,7 +35,7 @@ Restart == ballots' = {} /\ UNCHANGED <<voted, winner, messages>>
 Next == Close \/ Restart \/ \E v \in Voter : Vote(v) \/ Count(v)
 ====`;
 
-function specOf(...changes: readonly (readonly [string, string])[]) {
+function specOf(...changes: readonly (readonly [string | RegExp, string])[]) {
   const text = changes.reduce((all, [find, other]) => all.replaceAll(find, other), election);
   const constants = 'Voter = {v1, v2} chair = chair None = None';
   const config = { text: `INIT Init NEXT Next CONSTANTS ${constants}`, file: 'Election.cfg' };
@@ -56,6 +56,8 @@ interface Chair {
 interface Parts {
   readonly quorum?: number;
   readonly sendsFirst?: boolean;
+  /** The chair keeps only the latest ballot. */
+  readonly forgets?: boolean;
   readonly mapping?: Mapping;
   readonly options?: WorldOptions;
   readonly extra?: object;
@@ -63,7 +65,7 @@ interface Parts {
 
 const persist: Effect = { kind: 'persist', record: 'yes' };
 
-function modelOf({ quorum = 2, sendsFirst, mapping, options = {}, extra }: Parts = {}) {
+function modelOf({ quorum = 2, sendsFirst, forgets, mapping, options = {}, extra }: Parts = {}) {
   function vote({ self, voted }: Voter): Step<Voter> | undefined {
     if (voted) return undefined;
     const send: Effect = { kind: 'send', message: { type: 'Ballot', source: self, dest: 'chair' } };
@@ -88,7 +90,7 @@ function modelOf({ quorum = 2, sendsFirst, mapping, options = {}, extra }: Parts
     }),
     receive(before, { source }) {
       if (before.winner !== null) return undefined;
-      const state = { ...before, ballots: new Set([...before.ballots, source]) };
+      const state = { ...before, ballots: new Set([...(forgets ? [] : before.ballots), source]) };
       return close(state) ?? { state, effects: [] };
     },
   };
@@ -112,11 +114,19 @@ const arrives = (source: string): Event => ({
 const failureOf = (parts: Parts, events: readonly Event[], spec = specOf()) =>
   replayEvents(modelOf(parts), spec, events, { settles: false });
 
-function refined(spec = specOf()) {
+function refined(spec = specOf(), config = 'Election.cfg') {
   const model = modelOf();
   const { histories: _, eventsMax: __, ...scope } = model.replay;
   const small = { ...scope, options: { network: 'set' }, crashesMax: 1, worldsMax: 999 } as const;
-  return refine(defineModel({ ...model, refine: small }), spec);
+  return refine(
+    defineModel({
+      ...model,
+      mapping: mapByName(),
+      replay: { ...model.replay, config },
+      refine: small,
+    }),
+    spec,
+  );
 }
 
 describe('variables', () => {
@@ -212,6 +222,45 @@ Next == (\E v \in Voter : Withdraw(v)) \/`;
     expect(notCheckedRemark(replay(modelOf(), spec))).toContain('Read (it changes no variable)');
   });
 
+  it('that change no variable are named until a rule has had them checked', () => {
+    const read = 'Read(w) == w = "yes" /\\ UNCHANGED <<voted, ballots, winner, messages>>';
+    const spec = specOf(['Next ==', `${read}\nNext == Read("yes") \\/`]);
+    const remarkWith = (actions: Mapping['actions']) =>
+      notCheckedRemark(replay(modelOf({ mapping: mapByName({ actions }) }), spec));
+    expect(remarkWith({ input: ({ node }) => ['Vote', node] })).toContain('Read (it changes no');
+    expect(remarkWith({ restart: () => ['Read', 'yes'] })).toBe('not checked: configs, refine');
+  });
+
+  it('may be eight in any order', () => {
+    const spec = specOf(
+      ['CONSTANTS', 'EXTENDS Naturals\nCONSTANTS'],
+      ['winner, messages\n', 'winner, messages, seats\n'],
+      ['Init == ', 'Init == seats = {} /\\ '],
+      ['  /\\ UNCHANGED <<ballots, winner>>', '  /\\ UNCHANGED <<ballots, winner, seats>>'],
+      [
+        /Next == .*/g,
+        String.raw`Seat(n) == seats' = seats \cup {n} /\ UNCHANGED <<voted, ballots, winner, messages>>
+Next == (\E v \in Voter : Vote(v)) \/ \E n \in 1..8 : Seat(n)`,
+      ],
+    );
+    const seats = ({ nodes }: World) =>
+      new Set(nodes.get('v1')?.crashes ? [1, 2, 3, 4, 5, 6, 7, 8] : []);
+    const mapping = mapByName({ variables: { seats } });
+    expect(failureOf({ mapping }, [{ type: 'crash', node: 'v1' }], spec)).toBeUndefined();
+  });
+
+  it('that a limit of the search may have hidden are mentioned in the refusal', () => {
+    const detour = String.raw`Pass == /\ winner' = CASE winner = None -> "a" [] winner = "a" -> "b" [] OTHER -> "c"
+        /\ UNCHANGED <<voted, ballots, messages>>
+Take == winner = "c" /\ winner' = None /\ ballots' = {CHOOSE v \in Voter : voted[v]} /\ UNCHANGED <<voted, messages>>
+Next == Pass \/ Take \/ \E v \in Voter : Vote(v)`;
+    const events = [votes('v1'), arrives('v1')];
+    expect(failureOf({}, events, specOf([/Next == .*/g, detour]))?.story).toMatch(
+      /limit.* a rule/s,
+    );
+    expect(failureOf({ quorum: 1 }, events)?.story).not.toMatch(/limit/);
+  });
+
   it('are held to a rule where the model has one', () => {
     const mapping = mapByName({ actions: { input: () => ['Vote', 'v1'] } });
     expect(failureOf({ mapping }, [votes('v1'), arrives('v1')])).toBeUndefined();
@@ -225,6 +274,10 @@ it('a scope for refine that is made from the missing one uses the mapping of the
   expect(refine(defineModel({ ...model, refine: scope }), specOf()).explained).toBeGreaterThan(0);
 });
 
+it('refine counts its steps for the module, whatever the configuration of replay is called', () => {
+  expect(notCheckedRemark(refined(specOf(), 'MCElectionReplay.cfg'))).not.toMatch(/specification/);
+});
+
 describe('a crash', () => {
   const interrupted = [{ ...votes('v1'), crashAfter: 1 }];
 
@@ -234,6 +287,32 @@ describe('a crash', () => {
 
   it('between the message and the record is refused', () => {
     expect(failureOf({ sendsFirst: true }, interrupted)?.story).toMatch(/voted\[v1\]/);
+  });
+
+  it('delivers no message that it has cut off, even if the network keeps all messages', () => {
+    const model = modelOf({ options: { network: 'set' } });
+    const settled = ({ nodes }: World) =>
+      (nodes.get('chair')!.state as Chair).winner !== null || 'no winner';
+    const patient = defineModel({ ...model, replay: { ...model.replay, settled } });
+    const failureAfter = (crashAfter: number) =>
+      replayEvents(patient, specOf(), [{ ...votes('v1'), crashAfter } as Event, votes('v2')]);
+    expect(failureAfter(2)).toBeUndefined();
+    expect(failureAfter(1)?.summary).toBe('after the faults stopped: no winner');
+  });
+
+  it('has an action that is named beside the verdict if it also explains a handler', () => {
+    expect(notCheckedRemark(replay(modelOf({ forgets: true }), specOf()))).toContain(
+      'Restart (it explains both crashes and other steps)',
+    );
+  });
+
+  it('that has a rule keeps its action from explaining a handler', () => {
+    const mapping = mapByName({
+      actions: { crash: ({ node }) => (node === 'chair' ? ['Restart'] : []) },
+    });
+    const events = [votes('v1'), arrives('v1'), votes('v2'), arrives('v2')];
+    expect(failureOf({ mapping }, events)).toBeUndefined();
+    expect(failureOf({ mapping, forgets: true }, events)?.kind).toBe('step');
   });
 
   it('that loses a field needs an action that loses the variable', () => {

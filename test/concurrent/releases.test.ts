@@ -49,6 +49,8 @@ const releases: Readonly<Record<string, readonly string[]>> = {
     "postgres.test.ts: real time gives unknown: select age(timestamp '2001-01-01')",
     'postgres.test.ts: real time gives unknown: insert into past values (now())',
     'real-network.test.ts: Listening on b gives unknown',
+    // MySQL was not supported. Now this test would connect to its default port.
+    'correct-code.test.ts: what is not supported is unknown, with advice that applies',
     layout,
   ],
 };
@@ -61,6 +63,12 @@ const commands: readonly (readonly [string, number])[] = [
 ];
 
 const timeout = 3_600_000;
+
+/** A pattern for the full names of all other tests. */
+function allBut(tests: readonly string[]): string {
+  const titles = tests.map((name) => name.replace(/^.*?: /, '').replace(/[^\w ]/g, '\\$&'));
+  return `^(?!.*(${titles.join('|')})$)`;
+}
 
 /** Fills the folder with the release's tests and examples, and with links to the present code. */
 function unpack(commit: string, folder: string): void {
@@ -88,7 +96,8 @@ describe.runIf(isNightly).each(Object.entries(releases))('the release %s', (comm
   test('passes its async tests', { timeout }, () => {
     const results = join(folder, 'results.json');
     const vitest = join(root, 'node_modules/vitest/vitest.mjs');
-    const args = ['run', 'test/concurrent/', '--root', folder, '--maxWorkers', '1'];
+    const filters = ['test/concurrent/', '--testNamePattern', allBut(corrected)];
+    const args = ['run', ...filters, '--root', folder, '--maxWorkers', '1'];
     const env = { ...process.env, CI: '1', NIGHTLY: '', UPDATE: '', RESULTS: results };
     const { stderr } = spawnSync(process.execPath, [vitest, ...args], {
       cwd: folder,

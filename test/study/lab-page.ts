@@ -106,9 +106,12 @@ export function testLabPage(site: Site): void {
     await reload(page);
     expect(await textOf(page, '.cm-content')).toContain('first');
     await follow(page, '#stage=5');
+    // A write reaches the other tabs' storage only later.
+    await shows(page, 'second');
     await type(page, 'third');
     await shows(other, 'thirdsecond');
     await type(other, 'fourth');
+    await shows(page, 'fourththirdsecond');
     await other.close();
     await reload(page);
     expect(await textOf(page, '.cm-content')).toContain('fourththirdsecond');

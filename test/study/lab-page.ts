@@ -71,6 +71,10 @@ export function testLabPage(site: Site): void {
   const type = async (tab: Page, text: string): Promise<void> => {
     await tab.bringToFront();
     await tab.focus('.cm-content');
+    // The focus may put the cursor on a line that the editor does not render after a reload.
+    await tab.keyboard.down('Control');
+    await tab.keyboard.press('Home');
+    await tab.keyboard.up('Control');
     await tab.keyboard.type(text);
   };
   const shows = (tab: Page, text: string) =>

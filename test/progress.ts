@@ -6,13 +6,15 @@ import { knowsChanges, verifiedProtocols } from './verified-protocols.ts';
 export class ProgressByProtocol implements Reporter {
   #done = 0;
 
-  /** test/models/protocols.test.ts has one suite for each protocol, under its name. */
+  /** test/models/protocols.test.ts has one suite for each model, under its name. */
   onTestSuiteResult(suite: TestSuite): void {
     const { name, module } = suite;
     if (!module.moduleId.endsWith('/models/protocols.test.ts')) return;
     if (suite.state() === 'skipped') return;
-    const count = `${++this.#done}/${selectedProtocols.length}`.padStart(5);
-    const effort = verifiedProtocols.includes(name) ? 'verify' : 'quick ';
+    const count = `${++this.#done}/${module.children.size}`.padStart(5);
+    const effort = verifiedProtocols.includes(name.replace(/\/textbook$/, ''))
+      ? 'verify'
+      : 'quick ';
     console.log(`${count}  ${suite.ok() ? 'ok    ' : 'FAILED'}  ${effort}  ${name}`);
   }
 

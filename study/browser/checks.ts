@@ -14,8 +14,14 @@ const running = new WeakMap<HTMLElement, () => void>();
 /** Ends the checks in this element, and empties it. */
 export function clearChecks(place: HTMLElement): void {
   running.get(place)?.();
+  running.delete(place);
   fill(place, undefined);
   delete place.dataset.verdict;
+}
+
+/** `clearChecks` will call `stop`. */
+export function occupy(place: HTMLElement, stop: () => void): void {
+  running.set(place, stop);
 }
 
 /** Shows why no check could start. */
@@ -69,7 +75,7 @@ export function showChecks(
       resolve(failed);
     };
     button.onclick = () => end('unknown', 'Stopped.');
-    running.set(place, () => end('unknown', 'Stopped.'));
+    occupy(place, () => end('unknown', 'Stopped.'));
     worker.ask({ plan }, report).then(
       () => end(),
       (error: Error) => end('error', error.message),

@@ -7,6 +7,7 @@ import { type CheckPlan, type CheckResult, runChecks } from '../player/check-edi
 import { checkLab, type LabPlan } from '../player/check-lab.ts';
 import type { ProtocolData } from '../player/data.ts';
 import type { Player } from '../player/player.ts';
+import { type Position, type WalkPlan, walk } from '../player/walk.ts';
 import { playerFor } from './protocol.ts';
 import { once } from './scripts.ts';
 
@@ -16,14 +17,15 @@ export type Request =
 
 type Reply =
   | { readonly progress: CheckResult }
-  | { readonly series: Series | undefined }
+  | { readonly answer: unknown }
   | { readonly error: string };
 
 /** Runs in the worker. Its first message is the protocol's data. */
 export function serveRequests(): void {
   let loading: Promise<Player> | undefined;
   const reply = (message: Reply): void => postMessage(message);
-  const answer = async (player: Player, request: Request): Promise<Series | undefined> => {
+  const answer = async (player: Player, request: Request | WalkPlan): Promise<unknown> => {
+    if ('path' in request) return walk(player, request);
     if ('plan' in request) {
       const { plan } = request;
       const report = (progress: CheckResult): void => reply({ progress });
@@ -39,7 +41,7 @@ export function serveRequests(): void {
       loading
         .then((player) => answer(player, data))
         .then(
-          (series) => reply({ series }),
+          (answer) => reply({ answer }),
           (error) => reply({ error: String(error) }),
         );
   };
@@ -59,24 +61,23 @@ const workerScript = once(() =>
 export interface PageWorker {
   /** One request at a time. Never settles if the worker is stopped. */
   ask(request: Request, onProgress?: (result: CheckResult) => void): Promise<Series | undefined>;
+  walk(plan: WalkPlan): Promise<Position>;
   stop(): void;
 }
 
 export function startWorker(data: ProtocolData): PageWorker {
   const worker = new Worker(workerScript());
   worker.postMessage(data);
-  return {
-    ask: (request, onProgress) =>
-      new Promise((resolve, reject) => {
-        worker.onerror = ({ message }) =>
-          reject(new Error(message ?? 'the browser refused a worker'));
-        worker.onmessage = ({ data: reply }: MessageEvent<Reply>) => {
-          if ('progress' in reply) onProgress?.(reply.progress);
-          else if ('error' in reply) reject(new Error(reply.error));
-          else resolve(reply.series);
-        };
-        worker.postMessage(request);
-      }),
-    stop: () => worker.terminate(),
-  };
+  const ask = <T>(request: Request | WalkPlan, onProgress?: (result: CheckResult) => void) =>
+    new Promise<T>((resolve, reject) => {
+      worker.onerror = ({ message }) =>
+        reject(new Error(message ?? 'the browser refused a worker'));
+      worker.onmessage = ({ data: reply }: MessageEvent<Reply>) => {
+        if ('progress' in reply) onProgress?.(reply.progress);
+        else if ('error' in reply) reject(new Error(reply.error));
+        else resolve(reply.answer as T);
+      };
+      worker.postMessage(request);
+    });
+  return { ask, walk: ask, stop: () => worker.terminate() };
 }

@@ -54,7 +54,7 @@ export function verdictView({ kind, title, words }: Verdict): Markup {
   return markup`<div class="verdict" data-kind="${kind}"><b>${title}</b> ${wordsMarkup(words)}</div>`;
 }
 
-function lampsView(lamps: readonly Lamp[]): Markup {
+export function lampsView(lamps: readonly Lamp[]): Markup {
   return markup`<ul class="lamps" aria-label="Properties">${lamps.map(
     ({ name, words, isBroken }) =>
       markup`<li${isBroken && markup` class="broken"`} title="${words.replace(/[`*]/g, '')}">${name}<span class="sr">${isBroken ? ': violated' : ': holds'}</span></li>`,
@@ -89,7 +89,7 @@ function worldView(frame: Frame): Markup {
   }`;
 }
 
-function tableView({ columns, rows }: StateTable): Markup {
+export function tableView({ columns, rows }: StateTable): Markup {
   return markup`<div class="state" tabindex="0"><table>${
     columns.length > 0 &&
     markup`<thead><tr><td></td>${columns.map((node) => markup`<th scope="col">${node}</th>`)}</tr></thead>`

@@ -11,11 +11,10 @@ import type { Failure, ReplayResult } from '../../harness/conformance/result/res
 import { roundsMax } from '../../harness/conformance/run/rounds.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
 import { check } from '../../harness/tla/check.ts';
-import { describeDiagnostics } from '../../harness/tla/describe-diagnostics.ts';
-import { DiagnosticError, EvaluationError } from '../../harness/tla/diagnostic.ts';
 import { counterexampleOf } from './counterexample.ts';
 import type { CodeChange, Script } from './data.ts';
 import { definitionOf } from './definitions.ts';
+import { evaluationText, thrownText } from './error-text.ts';
 import { keySteps, runPlayback } from './frames.ts';
 import { worstOf } from './observe.ts';
 import { type Recording, recordingOf } from './playback.ts';
@@ -89,7 +88,7 @@ export async function runInOrder(
     try {
       outcome = await run((words) => report({ subject, verdict: 'running', words }));
     } catch (error) {
-      outcome = { verdict: 'error', words: describeError(player, error) };
+      outcome = { verdict: 'error', words: thrownText(player.data, error) };
     }
     report({ subject, ...outcome });
     if (outcome.verdict === 'violation' || outcome.verdict === 'error') return;
@@ -113,10 +112,11 @@ export function modelCheck(
   if (verdict === 'ok') return { verdict, words: `No violation; all ${effort}.` };
   if (violation === undefined)
     return { verdict: 'unknown', words: `${sentence(limit)}; ${effort}.` };
-  if (outcome.trace.length === 0) return { verdict: 'error', words: withAdvice(violation.message) };
+  if (outcome.trace.length === 0)
+    return { verdict: 'error', words: evaluationText(spec.specification, violation) };
   const recording = counterexampleOf(player.data, spec, { ...outcome, violation });
   if (violation.name === 'Evaluation')
-    return { verdict: 'error', words: withAdvice(violation.message), recording };
+    return { verdict: 'error', words: evaluationText(spec.specification, violation), recording };
   const { title, words = [] } = recording.frames.at(-1)?.verdicts[0] ?? {};
   return {
     verdict: 'violation',
@@ -199,22 +199,4 @@ function failureOf(play: Play): Outcome | undefined {
   return stops.length === 0
     ? failed
     : { ...failed, recording: recordingOf(runPlayback(play, stops)) };
-}
-
-/** An evaluation error, with what to write if it is one of the usual slips. */
-function withAdvice(message: string): string {
-  const [, names] = /not completely specified: (.*) ha(?:s|ve) no value/.exec(message) ?? [];
-  const [, name] = /reads (\w+)' before it has a value/.exec(message) ?? [];
-  const advice = names
-    ? `Every branch of an action must give each variable its next value. Write ${names.split(',')[0]}' = ..., or /\\ UNCHANGED ${names.includes(',') ? `<<${names}>>` : names}`
-    : name &&
-      `Move that line up. To change one entry of a function, write ${name}' = [${name} EXCEPT ![key] = value]`;
-  return [sentence(message), advice].filter(Boolean).join('.\n');
-}
-
-function describeError({ data }: Player, error: unknown): string {
-  if (error instanceof EvaluationError) return withAdvice(error.message);
-  if (!(error instanceof DiagnosticError)) return String(error);
-  const texts = new Map(data.texts);
-  return describeDiagnostics(error.diagnostics, (path) => texts.get(path));
 }

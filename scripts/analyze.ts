@@ -2,9 +2,10 @@
 import type { AnalyzeOptions } from '../harness/conformance/api.ts';
 import { analysisLines } from './analyze/analysis-report.ts';
 import { CommandError } from './command/command-error.ts';
-import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
+import { exitCodes } from './command/exit-codes.ts';
 import { bracket, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { exitCodeOf } from './command/verdict-codes.ts';
 import { runAlone } from './verify/part-command.ts';
 import { reproduceFailure } from './verify/reproduce.ts';
 

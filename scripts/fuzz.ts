@@ -3,9 +3,9 @@
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { type FuzzResult, isStoredCorpus, type StoredCorpus } from '../harness/conformance/api.ts';
-import { exitCodeOf } from './command/exit-codes.ts';
 import { bracket, plain, plural, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { exitCodeOf } from './command/verdict-codes.ts';
 import { locateTest } from './fuzz/async-test.ts';
 import { openCorpusFolder } from './fuzz/corpus-folder.ts';
 import { fuzzLines } from './fuzz/fuzz-report.ts';

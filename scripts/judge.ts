@@ -1,11 +1,11 @@
 /** `lockstep judge`: reads a recorded history, and prints its verdict or converts it to another format. */
 
-import { exitCodeOf } from './command/exit-codes.ts';
 import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts';
 import { bracket, command, plain, print, printJson } from './command/output.ts';
 import { violationPage } from './command/output-kinds.ts';
 import { refuseForeign } from './command/owned-path.ts';
 import { writePage } from './command/page-file.ts';
+import { exitCodeOf } from './command/verdict-codes.ts';
 import { accountLines } from './judge/accounts.ts';
 import { checkHistory, type JudgeOptions } from './judge/check-history.ts';
 import { convertHistory } from './judge/convert-history.ts';

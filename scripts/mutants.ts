@@ -3,9 +3,9 @@
  * it is killed.
  */
 import { strictly } from '../harness/conformance/api.ts';
-import { exitCodeOf } from './command/exit-codes.ts';
 import { bracket, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { exitCodeOf } from './command/verdict-codes.ts';
 import { locateModel } from './models/located-model.ts';
 import { recorderOf } from './models/recorded-file.ts';
 import { runAlone } from './verify/part-command.ts';

@@ -8,9 +8,10 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { Model, VerifyResult } from '../harness/conformance/api.ts';
 import { textOf } from '../harness/files.ts';
-import { exitCodes, verdictOf } from './command/exit-codes.ts';
+import { exitCodes } from './command/exit-codes.ts';
 import { print, printJson } from './command/output.ts';
 import { editFile } from './command/owned-path.ts';
+import { verdictOf } from './command/verdict-codes.ts';
 import { loadModel } from './models/load-model.ts';
 import { commandList, optionTables } from './readme/command-tables.ts';
 import {

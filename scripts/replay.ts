@@ -20,12 +20,13 @@ import {
 import { printable } from '../harness/printable.ts';
 import type { Event } from '../harness/simulation/api.ts';
 import { CommandError } from './command/command-error.ts';
-import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
+import { exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
 import { bracket, command, count, plain, plural, print, printJson } from './command/output.ts';
 import { diagramFile, recordedTrace } from './command/output-kinds.ts';
 import { refuseForeign, writeOwned } from './command/owned-path.ts';
 import { progressUnless } from './command/progress.ts';
+import { exitCodeOf } from './command/verdict-codes.ts';
 import { locateModel } from './models/located-model.ts';
 import { parseRun, type StoredRun } from './replay/failure-file.ts';
 import { olderListLines, openList, saveUpgraded } from './replay/older-list.ts';

@@ -8,7 +8,6 @@ import { type Verdict, worst } from '../harness/conformance/api.ts';
 import type { NodeId } from '../impl/protocol.ts';
 import { Cluster } from './cluster/cluster.ts';
 import type { FaultCounts } from './cluster/network-faults.ts';
-import { exitCodeOf } from './command/exit-codes.ts';
 import {
   bracket,
   command,
@@ -20,6 +19,7 @@ import {
   table,
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { exitCodeOf } from './command/verdict-codes.ts';
 import { type LocatedModel, locateModel } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
 import { fileNameOf } from './replay/failure-file.ts';

@@ -14,7 +14,7 @@ import {
 } from '../harness/conformance/api.ts';
 import { refuseOutputsOfTlc } from './check/check-flags.ts';
 import { CommandError } from './command/command-error.ts';
-import { exitCodeOfCheck, exitCodes, reported, verdictOf } from './command/exit-codes.ts';
+import { exitCodes } from './command/exit-codes.ts';
 import {
   colors,
   command,
@@ -27,6 +27,7 @@ import {
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
 import { searchLine } from './command/search-line.ts';
+import { exitCodeOfCheck, reported, verdictOf } from './command/verdict-codes.ts';
 import { type EngineInput, inputOfFiles, runFile } from './engine/engine.ts';
 import { findTargets, type Target } from './engine/target.ts';
 import { shortPath } from './repository.ts';

@@ -10,7 +10,7 @@ import {
   validate as validateTrace,
 } from '../harness/validation/api.ts';
 import { CommandError } from './command/command-error.ts';
-import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
+import { exitCodes } from './command/exit-codes.ts';
 import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts';
 import {
   bracket,
@@ -24,6 +24,7 @@ import {
   printJson,
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { exitCodeOf } from './command/verdict-codes.ts';
 import { memory } from './engine/memory.ts';
 import { estimatedBytes } from './judge/history-source.ts';
 import { shortPath } from './repository.ts';

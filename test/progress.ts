@@ -26,7 +26,8 @@ export class ProgressByProtocol implements Reporter {
         `Changed, and checked by all of verify and the unit tests: ${verifiedProtocols.join(', ')}.`,
       quick > 0 &&
         `Unchanged, and given the quick check: ${quick} of ${selectedProtocols.length} protocols. That is a sample, and misses rare faults.`,
-      quick > 0 && 'To check them in full, as after a change of shared code: npm run verify',
+      quick > 0 &&
+        'To check them and their textbook versions in full, as after a change of shared code: npm run verify',
       'To run every test, those of the harness too: npm run test:all',
     ];
     console.log(`\n${lines.filter(Boolean).join('\n')}`);

@@ -1,7 +1,7 @@
 /** The protocols that the slow tests of every protocol cover: all of them, or those listed in `ONLY`, such as `ONLY=raft,tcp`. */
 import { existsSync, readdirSync } from 'node:fs';
 
-// Vitest bundles its configuration at every start, and scripts/repository.ts would bring the whole harness.
+// Vitest bundles its configuration at every start, so this file imports none of the sources.
 const models = new URL('../models/', import.meta.url);
 const all = readdirSync(models)
   .filter((name) => existsSync(new URL(`${name}/model.ts`, models)))

@@ -3,7 +3,7 @@
  * one sentence with a hint, without a stack trace. Any other exception is a bug in Lockstep.
  */
 
-import { InvalidModelError } from '../../harness/conformance/api.ts';
+import { InvalidModelError } from '../../harness/invalid-model.ts';
 import { InputError, ProjectFileError, type Refusal } from '../../harness/project-file-error.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 

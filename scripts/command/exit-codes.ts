@@ -3,8 +3,6 @@
  * 1.7.4), so that scripts written for TLC keep working. 64 to 70 are BSD's sysexits, 130 is the
  * shell's, and 2 to 4 are Lockstep's own. No other file defines an exit code.
  */
-import { type CheckResult, isAsExpected, type Verdict } from '../../harness/conformance/api.ts';
-import { verdictOfExitCode } from '../../harness/tla/api.ts';
 
 export const exitCodes = {
   ok: 0,
@@ -39,45 +37,3 @@ export const exitCodes = {
 } as const;
 
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
-
-/** The verdict that a model checker's exit code stands for. */
-export function verdictOf(exitCode: number): Verdict | 'error' {
-  if (exitCode === exitCodes.disagreement) return 'violation';
-  return exitCode === exitCodes.vacuous ? 'vacuous' : verdictOfExitCode(exitCode);
-}
-
-/** The result as `check` and `tlc` report it. An error that a model expects stays its violation. */
-export function reported<Result extends CheckResult>(
-  result: Result,
-): Omit<Result, 'verdict'> & { readonly verdict: Verdict | 'error' } {
-  // TLC gives an assumption without a value the code of a false one, but names no violation.
-  const hasNoValue = result.exitCode === exitCodes.assumption && result.violated === undefined;
-  const isError = hasNoValue || verdictOf(result.exitCode) === 'error';
-  return isError && !isAsExpected(result) ? { ...result, verdict: 'error' } : result;
-}
-
-/** The default exit code of a verdict. */
-export function exitCodeOf(verdict: Verdict): ExitCode {
-  switch (verdict) {
-    case 'ok':
-      return exitCodes.ok;
-    case 'violation':
-      return exitCodes.safety;
-    case 'unknown':
-      return exitCodes.unknown;
-    case 'vacuous':
-      return exitCodes.vacuous;
-  }
-}
-
-/**
- * 0 for the expected result, the model checker's own code for an unexpected failure, and
- * `disagreement` for a result that differs from the recorded one without being worse.
- */
-export function exitCodeOfCheck(result: CheckResult): number {
-  if (isAsExpected(result)) return exitCodes.ok;
-  const failureExpected = result.expected !== undefined && 'violation' in result.expected;
-  if (result.verdict === 'ok') return exitCodes.disagreement;
-  if (result.verdict === 'violation' && failureExpected) return exitCodes.disagreement;
-  return result.exitCode;
-}

@@ -4,9 +4,9 @@
  */
 import { availableParallelism } from 'node:os';
 import { type AutomaticMutant, combineAutomatic, worst } from '../../harness/conformance/api.ts';
-import { exitCodeOf } from '../command/exit-codes.ts';
 import { bracket, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
+import { exitCodeOf } from '../command/verdict-codes.ts';
 import { runInParallel } from '../verify/part-command.ts';
 import { lockstep, reproduceFailure } from '../verify/reproduce.ts';
 import { sharesFor } from '../verify/shares.ts';

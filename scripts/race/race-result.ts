@@ -5,7 +5,8 @@ import type { Race } from '../../concurrent/race/describe-race.ts';
 import type { Racer } from '../../concurrent/race/racer.ts';
 import { showAddress } from '../../concurrent/services/network.ts';
 import type { Verdict } from '../../harness/conformance/api.ts';
-import { exitCodeOf, exitCodes } from '../command/exit-codes.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { exitCodeOf } from '../command/verdict-codes.ts';
 import type { RaceOptions } from './race-options.ts';
 import type { Ending } from './suite.ts';
 

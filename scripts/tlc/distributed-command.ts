@@ -13,9 +13,10 @@ import {
   isAsExpected,
 } from '../../harness/conformance/api.ts';
 import { check, type Specification } from '../../harness/tla/api.ts';
-import { exitCodeOfCheck, exitCodes, reported, verdictOf } from '../command/exit-codes.ts';
+import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, command, count, duration, plain, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
+import { exitCodeOfCheck, reported, verdictOf } from '../command/verdict-codes.ts';
 import { type EngineRun, engineHost, loadFile } from '../engine/engine.ts';
 import type { Target } from '../engine/target.ts';
 import { readSpecText, shortPath } from '../repository.ts';

@@ -3,7 +3,8 @@
  * without the success message is `unknown`, never `ok`.
  */
 import type { CheckResult } from '../../harness/conformance/api.ts';
-import { exitCodes, verdictOf } from '../command/exit-codes.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { verdictOf } from '../command/verdict-codes.ts';
 import { codes, type TlcMessage } from './messages.ts';
 
 export interface TlcResult extends CheckResult {

@@ -37,7 +37,6 @@ import {
 } from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { describeEvent } from '../../harness/simulation/api.ts';
-import { exitCodeOf } from '../command/exit-codes.ts';
 import {
   bracket,
   colors,
@@ -52,6 +51,7 @@ import {
   printJson,
   table,
 } from '../command/output.ts';
+import { exitCodeOf } from '../command/verdict-codes.ts';
 import { fuzzLines } from '../fuzz/fuzz-report.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';
 import { soakLines } from '../soak/soak-report.ts';

@@ -53,7 +53,6 @@ test('the entry does not import the TLA+ engine statically', () => {
   // These files have the seeded generator and the rules of `sometimes`, and import nothing else.
   expect(heavy.sort()).toEqual([
     'harness/conformance/model/check-results.ts',
-    'harness/conformance/model/validation/invalid-model.ts',
     'harness/conformance/result/accounts.ts',
     'harness/conformance/run/random.ts',
     'harness/tla/modules/host.ts',

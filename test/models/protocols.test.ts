@@ -86,7 +86,11 @@ async function verify(protocol: string): Promise<void> {
 
 const unchanged = selectedProtocols.filter((name) => !verifiedProtocols.includes(name));
 
-const names = [...verifiedProtocols, ...unchanged].flatMap((name) => [name, ...textbookOf(name)]);
+const withTextbook = (name: string) => [name, ...textbookOf(name)];
+const names = [
+  ...verifiedProtocols.flatMap(withTextbook),
+  ...(isNightly ? unchanged.flatMap(withTextbook) : unchanged),
+];
 
 for (const name of names)
   describe.concurrent(name, () => {

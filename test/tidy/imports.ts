@@ -59,6 +59,8 @@ function allows(from: string, to: string): boolean {
   if (to === 'impl/runtime/cbor.ts' && part === 'harness/simulation') return true;
   // All parts share one JSON parser, and one way to escape text.
   if (to === 'harness/printable.ts' && from.startsWith('harness/')) return true;
+  // Outside conformance, so that a process that only hands out jobs need not load all of that.
+  if (to === 'harness/invalid-model.ts' && part === 'harness/conformance') return true;
   if (to === 'harness/json.ts') return from.startsWith('harness/');
   if (part.startsWith('impl')) {
     return part === 'impl/runtime'

@@ -2,6 +2,8 @@
  * Translates an event to the spec actions that the mapping names, with their arguments as TLA+ values. A rule is a
  * function, so action names and arities are checked against the spec when it runs. Steps are checked in session.ts.
  */
+
+import { InvalidModelError } from '../../invalid-model.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
@@ -20,7 +22,6 @@ import {
   mayStutter,
   type SpecAction,
 } from '../model/mapping.ts';
-import { InvalidModelError } from '../model/validation/invalid-model.ts';
 
 /** A spec action with its arguments as values. */
 export interface NamedAction {

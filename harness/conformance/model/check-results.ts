@@ -3,8 +3,8 @@
  * a promise, says nothing about the protocol, so these functions throw InvalidModelError.
  */
 import type { History, SequentialObject } from '../../consistency/history.ts';
+import { InvalidModelError } from '../../invalid-model.ts';
 import type { Condition, ConditionVerdict, FinishedRun } from './condition.ts';
-import { InvalidModelError } from './validation/invalid-model.ts';
 
 /** The description of a failure for which the check gives none. */
 const noReason = 'it does not hold';

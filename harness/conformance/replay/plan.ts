@@ -4,10 +4,10 @@
  * with a few kinds than by histories with all of them.
  */
 import fc from 'fast-check';
+import { InvalidModelError } from '../../invalid-model.ts';
 import type { Fault } from '../../simulation/fault.ts';
 import type { Scope } from '../model/model.ts';
 import { clockProblem } from '../model/timed/clock-scope.ts';
-import { InvalidModelError } from '../model/validation/invalid-model.ts';
 
 /** The relative weight of each group of events. One deliverable message has weight 1. */
 export interface Weights {

@@ -9,10 +9,10 @@ import type {
   TransactionalHistory,
 } from '../../consistency/transactions/transactions.ts';
 import type { VacuityCheck } from '../../consistency/vacuity/vacuity.ts';
+import { InvalidModelError } from '../../invalid-model.ts';
 import { showValue } from '../../simulation/describe.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Condition, ConditionVerdict } from '../model/condition.ts';
-import { InvalidModelError } from '../model/validation/invalid-model.ts';
 import { oneOf } from '../model/validation/rule.ts';
 import { validated } from '../model/validation/validate.ts';
 import { toHistory } from './operations.ts';

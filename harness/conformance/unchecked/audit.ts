@@ -4,10 +4,10 @@
  * Its work is bounded by counts. Mutants and the quick check go without it.
  */
 import { VacuityCheck } from '../../consistency/vacuity/vacuity.ts';
+import { InvalidModelError, warnOnce } from '../../invalid-model.ts';
 import { openOperations } from '../../simulation/history.ts';
 import { isTrue } from '../model/check-results.ts';
 import type { Model } from '../model/model.ts';
-import { InvalidModelError, warnOnce } from '../model/validation/invalid-model.ts';
 import type { Account, AccountKind } from '../result/accounts.ts';
 import type { Failure } from '../result/result.ts';
 import { declared } from '../run/declared.ts';

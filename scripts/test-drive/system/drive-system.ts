@@ -3,7 +3,6 @@
 import { join } from 'node:path';
 import { worst } from '../../../harness/conformance/api.ts';
 import { formatNdjson, type History } from '../../../harness/consistency/api.ts';
-import { exitCodeOf } from '../../command/exit-codes.ts';
 import {
   bracket,
   command,
@@ -16,6 +15,7 @@ import {
 } from '../../command/output.ts';
 import { removeOwned, writeOwned } from '../../command/owned-path.ts';
 import { progressUnless } from '../../command/progress.ts';
+import { exitCodeOf } from '../../command/verdict-codes.ts';
 import { checkHistory } from '../../judge/check-history.ts';
 import type { HistoryReport } from '../../judge/history-report.ts';
 import { openHistory } from '../../judge/history-source.ts';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { exitCodeOf, exitCodes, verdictOf } from '../../../scripts/command/exit-codes.ts';
+import { exitCodes } from '../../../scripts/command/exit-codes.ts';
+import { exitCodeOf, verdictOf } from '../../../scripts/command/verdict-codes.ts';
 
 test('every exit code means one thing', () => {
   const codes = Object.values(exitCodes);

@@ -4,9 +4,9 @@
  * a reason. The same seed gives the same sample and results, because every limit but `seconds` is a count.
  */
 import type { Protocol } from '../../../../impl/protocol.ts';
+import { InvalidModelError } from '../../../invalid-model.ts';
 import type { Spec } from '../../../tla/spec.ts';
 import type { Model } from '../../model/model.ts';
-import { InvalidModelError } from '../../model/validation/invalid-model.ts';
 import type { AutomaticMutant, AutomaticResult } from '../../result/mutants-result.ts';
 import type { Failure, OnProgress } from '../../result/result.ts';
 import { withImports } from '../imported-file.ts';

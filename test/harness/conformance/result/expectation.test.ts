@@ -5,7 +5,7 @@ import {
   verdictOfChecks,
   withExpectation,
 } from '../../../../harness/conformance/result/expectation.ts';
-import { exitCodeOfCheck } from '../../../../scripts/command/exit-codes.ts';
+import { exitCodeOfCheck } from '../../../../scripts/command/verdict-codes.ts';
 import { failing, passing } from '../../../cli/results.ts';
 
 const counts = { verdict: 'ok', distinct: 1234, generated: 5678, depth: 9 } as const;

@@ -94,7 +94,8 @@ export function show(value: unknown): string {
 export function durationOf(millis: number): string {
   const units = { days: 86_400_000, hours: 3_600_000, minutes: 60_000, s: 1000 };
   const [unit, size] = Object.entries(units).find(([, one]) => millis >= one) ?? ['ms', 1];
-  return `${Math.round(millis / size)} ${unit}`;
+  const count = Math.round(millis / size);
+  return `${count} ${count === 1 && unit.length > 2 ? unit.slice(0, -1) : unit}`;
 }
 
 export function showCall(name: string, args: readonly unknown[]): string {

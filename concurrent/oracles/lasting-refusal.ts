@@ -1,21 +1,21 @@
 /**
  * A refusal that lasts after a fault, such as that of a lock which stays busy. It may be right, as
  * "insufficient funds" is after a deposit that failed. So the same calls are made without faults,
- * with and without each indeterminate one, and the refusal is a violation if none of that gives it.
+ * with and without each indeterminate one, and the refusal counts only if none of that gives it.
  */
-import { showCall } from '../data.ts';
-import { type Finding, violation } from '../finding.ts';
+import type { Finding } from '../finding.ts';
+import type { Test } from '../options.ts';
 import type { Chooser, Program } from '../run/events.ts';
 import type { Recording } from '../run/recording.ts';
-import { lasting } from '../run/recovery.ts';
+import { noRecovery } from '../run/recovery.ts';
 import { inTurns } from '../search/choosers.ts';
 
 /** Each doubles the number of runs. */
 const optionalMax = 3;
 
 export async function checkLastingRefusal(
-  program: Program,
-  actual: Recording,
+  test: Test,
+  { program, recording: actual }: { readonly program: Program; readonly recording: Recording },
   run: (program: Program, chooser: Chooser) => Promise<Recording>,
 ): Promise<Finding | undefined> {
   const call = actual.history.find(
@@ -35,10 +35,5 @@ export async function checkLastingRefusal(
       : history.find(({ id }) => id === call.id);
     if (finding !== undefined || again?.outcome !== 'ok') return undefined;
   }
-  const text = showCall(call.input.type, actual.argumentsOf.get(call.input)!);
-  return violation(
-    'no recovery',
-    `No recovery: after the faults had ended, ${text} of ${call.process} was refused, and ${lasting}: ${call.failure!.text.split('\n')[0]}\n` +
-      'Without the faults it succeeds, whether or not the calls that they struck are made. If the code is meant to stay failed, match that error with indeterminate.',
-  );
+  return noRecovery(test, actual, call);
 }

@@ -26,15 +26,24 @@ const settings = (retryMillis: number) => (env: Env) => {
 describe('after the faults have ended', () => {
   const calls = { read: {} };
 
-  test('a failure that lasts is a violation, and replays', async () => {
-    const options = { create: settings(Infinity), calls };
+  const expectations = [{ recoveryMillis: 1000 }, { finalCalls: [{ type: 'read' }] }] as const;
+
+  test.each(expectations)('a lasting failure violates %j, and replays', async (expectation) => {
+    const options = { create: settings(Infinity), calls, ...expectation };
     const { story, token = '' } = await check(options);
     expect(story).toMatch(/FAULT.*No recovery.*injected error.*indeterminate/s);
     expect((await check({ ...options, replay: token })).story).toBe(story);
   });
 
   test('one that ends within an hour is none', async () => {
-    expect(summary(await check({ create: settings(3_600_000), calls }))).toBe('[ok]');
+    const options = { create: settings(3_600_000), calls, recoveryMillis: 1000 };
+    expect(summary(await check(options))).toBe('[ok]');
+  });
+
+  test('one is a remark if the test expects no recovery', async () => {
+    const result = await check({ create: settings(Infinity), calls });
+    expect(summary(result)).toBe('[ok]');
+    expect(result.remarks?.join()).toMatch(/No recovery.*injected error.*set recoveryMillis/);
   });
 
   test('one that the test declares is a remark', async () => {
@@ -60,7 +69,9 @@ describe('after the faults have ended', () => {
       return { run };
     };
     const options = { create, calls: { run: {} }, refusals: /busy/, runs: 200 };
-    expect(summary(await check(options))).toMatch(report);
+    expect(summary(await check({ ...options, recoveryMillis: 1000 }))).toMatch(report);
+    const { verdict, remarks = [] } = await check(options);
+    expect([verdict, /No recovery/.test(remarks.join())]).toEqual(['ok', !isReleased]);
   });
 
   test('a refusal may last because a deposit failed', async () => {
@@ -74,7 +85,8 @@ describe('after the faults have ended', () => {
       return { deposit, withdraw };
     };
     const calls = { deposit: {}, withdraw: {} };
-    expect(summary(await check({ create, calls, refusals: /covered/, runs: 200 }))).toBe('[ok]');
+    const options = { create, calls, refusals: /covered/, recoveryMillis: 1000, runs: 200 };
+    expect(summary(await check(options))).toBe('[ok]');
   });
 });
 

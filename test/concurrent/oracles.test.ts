@@ -246,7 +246,7 @@ describe('driveBySpec', () => {
   });
 });
 
-test('an object that could not have failed is vacuous, or a remark beside another requirement', async () => {
+test('an object that could not have failed is a remark', async () => {
   const create = (env: Env) => {
     const rows = new Map<string, number>();
     const get = async (key: string) => rows.get(key) ?? null;
@@ -260,8 +260,7 @@ test('an object that could not have failed is vacuous, or a remark beside anothe
   };
   for (const object of [asStore.object, Store]) {
     const writing = { create, object, calls: { put: asStore.calls.put } };
-    expect(summary(await check(writing))).toMatch(/^\[vacuous].*read after writing/);
-    expect(await check({ ...writing, atEnd: () => true })).toMatchObject({
+    expect(await check(writing)).toMatchObject({
       verdict: 'ok',
       remarks: [expect.stringContaining('could not have failed')],
     });

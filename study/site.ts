@@ -58,7 +58,16 @@ export interface WrittenPage<M> {
   readonly scripts: readonly ScriptJob[];
 }
 
-const reservedNames = ['index', 'study', 'search', 'search-index', 'editor', 'tla', 'guarantees'];
+const reservedNames = [
+  'index',
+  'study',
+  'search',
+  'search-index',
+  'editor',
+  'tla',
+  'playground',
+  'guarantees',
+];
 
 /** Writes all pages, and returns those of the protocols, in the order of the models. */
 export async function writePages<M extends StudyModel>(
@@ -99,7 +108,10 @@ export async function writePages<M extends StudyModel>(
     const inputs = [version, model.mutants.length, sources.readme, [...sources.texts]];
     written.push({ model, name, scripts: scriptsOf(entry, inputs, pathThrough(entries)) });
   }
-  const guides = guidePages(pages, compared);
+  const guides = guidePages(
+    new Set([...pages, 'playground', ...labs.map(({ name }) => name)]),
+    compared,
+  );
   const labPages = labs.map((lab) => labPage(lab, labs, pages));
   for (const lab of labs)
     write(`${lab.name}.js`, dataScript('data', version, await collectLab(lab)));

@@ -21,7 +21,7 @@ const fields = [
   'stage',
   // A configuration to model-check.
   'check',
-  // Code: a file at a line, and the reader's edits, packed.
+  // Code: a file at a line, and the reader's edits, packed. The playground has only `edit`.
   'file',
   'line',
   'edit',

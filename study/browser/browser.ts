@@ -7,6 +7,7 @@ import { all, isTyping, onClick, one } from './dom.ts';
 import { Explore } from './explore.ts';
 import { Lab } from './lab.ts';
 import { startLesson } from './lesson.ts';
+import { Playground } from './playground.ts';
 import { protocolData, protocolPlayer } from './protocol.ts';
 import { loadScript, once } from './scripts.ts';
 import { Workbench } from './workbench.ts';
@@ -52,5 +53,7 @@ function start(): void {
 
 if (typeof document === 'undefined') serveRequests();
 else if (document.getElementById('lab')) void editableData().then((data) => new Lab(data).follow());
+else if (document.getElementById('playground'))
+  void loadScript('editor.js').then(() => new Playground().follow());
 else if (document.getElementById('view-lesson') === null) startLesson();
 else start();

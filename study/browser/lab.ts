@@ -5,7 +5,7 @@ import { isSpecification } from '../player/edits.ts';
 import { readAddress } from './address.ts';
 import { clearChecks, showChecks, showError } from './checks.ts';
 import { all, fill, one } from './dom.ts';
-import type { Editor } from './editor.ts';
+import { DraftEditor, storageStatus } from './draft-editor.ts';
 import { Progress } from './lab-progress.ts';
 
 const regressionsMax = 30;
@@ -14,27 +14,16 @@ export class Lab {
   readonly #data: ProtocolData;
   /** The file of each stage. */
   readonly #files: readonly string[];
-  readonly #editor: Editor;
+  readonly #editor: DraftEditor;
   readonly #progress: Progress;
   #stage = 0;
-  /** The text in the editor. */
-  #shown = '';
 
   /** editor.js must be loaded. */
   constructor(data: ProtocolData) {
     this.#data = data;
     this.#files = data.stages?.map(({ file }) => file) ?? [];
     this.#progress = new Progress(data.name);
-    this.#editor = globalThis.lockstepEditor.create(one('.editor'), {
-      onChange: (text) => {
-        // An edit of an outdated text would discard the other tab's draft.
-        if (this.#followOtherTabs()) return;
-        this.#shown = text;
-        this.#progress.setDraft(this.#file, text);
-        this.#markStored();
-      },
-      onLine: () => {},
-    });
+    this.#editor = new DraftEditor(one('.editor'), this.#progress, one('#stored'));
     one<HTMLButtonElement>('#check').disabled = false;
     one('#check').onclick = () => void this.#check();
     one('#reset').onclick = () => this.#reset();
@@ -42,8 +31,7 @@ export class Lab {
       if (key === 'Enter' && (ctrlKey || metaKey)) void this.#check();
     });
     // A tab in the back-forward cache gets no storage events.
-    for (const type of ['storage', 'pageshow'])
-      addEventListener(type, () => this.#followOtherTabs());
+    for (const type of ['storage', 'pageshow']) addEventListener(type, () => this.#markStages());
     addEventListener('hashchange', () => {
       this.follow();
       one('.stages').scrollIntoView({ block: 'nearest' });
@@ -52,10 +40,6 @@ export class Lab {
 
   get #file(): string {
     return this.#files[this.#stage] ?? '';
-  }
-
-  get #text(): string {
-    return this.#progress.draft(this.#file) ?? new Map(this.#data.texts).get(this.#file) ?? '';
   }
 
   /** The first stage that has not been passed, or -1. */
@@ -70,25 +54,11 @@ export class Lab {
     for (const [stage, task] of all('.task').entries()) task.hidden = stage !== this.#stage;
     for (const help of all('.help')) help.hidden = !this.#file.endsWith(help.dataset.for ?? '');
     one('#file').textContent = this.#file;
-    this.#open();
+    this.#editor.open(this.#file, new Map(this.#data.texts).get(this.#file) ?? '');
     clearChecks(one('#results'));
     fill(one('#passed'), undefined);
     this.#markStages();
     document.body.dataset.shows = location.hash;
-  }
-
-  #open(): void {
-    this.#shown = this.#text;
-    this.#editor.open(this.#file, this.#shown, 1);
-  }
-
-  /** Returns whether another tab had changed the open draft. */
-  #followOtherTabs(): boolean {
-    this.#markStages();
-    if (this.#text === this.#shown) return false;
-    this.#open();
-    one('#stored').textContent = 'Changed in another tab';
-    return true;
   }
 
   #markStages(): void {
@@ -99,8 +69,7 @@ export class Lab {
   }
 
   #markStored(): void {
-    const { isStored } = this.#progress;
-    one('#stored').textContent = isStored ? 'Saved' : 'This browser cannot save your draft';
+    one('#stored').textContent = storageStatus(this.#progress);
     this.#markStages();
   }
 
@@ -119,7 +88,7 @@ export class Lab {
 
   /** The lab with the draft in it. Rejects on a syntax error in TypeScript. */
   async #drafted(): Promise<ProtocolData> {
-    const [data, file, text] = [this.#data, this.#file, this.#shown];
+    const [data, file, text] = [this.#data, this.#file, this.#editor.text];
     if (isSpecification(file)) return { ...data, texts: [...new Map(data.texts).set(file, text)] };
     const compiled = await globalThis.lockstepEditor.transpile(file, text);
     return { ...data, modules: [...new Map(data.modules).set(file, compiled)] };

@@ -15,16 +15,31 @@ export async function forAddress(text: string): Promise<string> {
   return btoa(letters).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** The inverse of `forAddress`. Rejects on invalid input. */
+/** A short link can unpack to gigabytes. */
+const unpackedBytesMax = 2 ** 23;
+
+/** The inverse of `forAddress`. Rejects on invalid or oversized input. */
 export async function fromAddress(text: string): Promise<string> {
   const letters = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
   const bytes = Uint8Array.from(letters, (character) => character.charCodeAt(0));
-  return new TextDecoder().decode(await through(bytes, new DecompressionStream('deflate-raw')));
+  return new TextDecoder().decode(
+    await through(bytes, new DecompressionStream('deflate-raw'), unpackedBytesMax),
+  );
 }
 
 function through(
   bytes: Uint8Array<ArrayBuffer>,
   stream: CompressionStream | DecompressionStream,
+  bytesMax = Number.POSITIVE_INFINITY,
 ): Promise<ArrayBuffer> {
-  return new Response(new Blob([bytes]).stream().pipeThrough(stream)).arrayBuffer();
+  let length = 0;
+  const limited = new TransformStream<Uint8Array, Uint8Array>({
+    transform(chunk, output) {
+      length += chunk.length;
+      if (length > bytesMax) throw new RangeError('the data is too large');
+      output.enqueue(chunk);
+    },
+  });
+  const result = new Blob([bytes]).stream().pipeThrough(stream).pipeThrough(limited);
+  return new Response(result).arrayBuffer();
 }

@@ -1,4 +1,4 @@
-/** The pages that belong to no protocol: the ideas, "How to read TLA+", and the table of guarantees. */
+/** The pages that belong to no protocol: the ideas, "How to read TLA+", the playground, and the table of guarantees. */
 import { guaranteesOf } from '../../harness/conformance/analysis/guarantees.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { markup } from '../../harness/conformance/report/markup.ts';
@@ -6,6 +6,7 @@ import type { ConfigData } from '../player/data.ts';
 import { documentOf, neighboursView } from './document.ts';
 import { type Idea, ideas } from './ideas.ts';
 import { type Rendered, renderMarkdown } from './markdown.ts';
+import { lockLink, playgroundView } from './playground-page.ts';
 import { type SearchDocument, searchDocuments } from './search-index.ts';
 import { lockData, tlaGuide } from './tla-guide.ts';
 import { toyView } from './toys.ts';
@@ -54,12 +55,22 @@ export function guidePages(
     );
     return { name, title, page, documents: documentsOf(name, title, rendered) };
   };
+  const linked = tlaGuide.replace('playground.html', lockLink);
   return [
-    guide('tla', 'How to read TLA+', tlaGuide, lockData.configs),
+    guide('tla', 'How to read TLA+', linked, lockData.configs),
+    playgroundPage(),
     ...(compared.length > 0
       ? [guide('guarantees', 'Which protocol guarantees what', guaranteesText(compared))]
       : []),
   ];
+}
+
+function playgroundPage(): Guide {
+  const name = 'playground';
+  const title = 'TLA+ playground';
+  const { main, help } = playgroundView(title);
+  const page = documentOf({ title: `${title} · Lockstep`, protocol: name }, main);
+  return { name, title, page, documents: documentsOf(name, title, help).slice(0, 1) };
 }
 
 /** `lessons` are by page. An idea has its figure only if the site has the lesson that it comes from. */

@@ -20,7 +20,7 @@ import { variantOf, variantView } from './variant-view.ts';
 export interface Surroundings {
   /** The folder of the text, in the project. */
   readonly folder: string;
-  /** The names of the site's protocol pages. */
+  /** The names of the site's pages to which the text may link. */
   readonly pages: ReadonlySet<string>;
   readonly texts?: ReadonlyMap<string, string>;
   readonly configs?: readonly ConfigData[];
@@ -264,6 +264,7 @@ function hrefOf(href: string, { folder, pages, texts }: Surroundings): string | 
   const [file = '', anchor] = href.split('#');
   const section = anchor === undefined ? '' : `#s-${encodeURIComponent(anchor)}`;
   if (file === '') return section;
+  if (file.endsWith('.html') && pages.has(file.slice(0, -5))) return href;
   const path = posix.join(folder, file);
   if (texts?.has(path)) return `#file=${encodeURIComponent(path)}`;
   const [, name = ''] = /(?:^|\/)specs\/([^/]+)(?:\/|\/README\.md)?$/.exec(path) ?? [];

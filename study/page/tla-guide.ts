@@ -1,5 +1,6 @@
 /** The text of "How to read TLA+", as Markdown. Its blocks of TLA+ together are one module, which the page model-checks. */
-import type { ProtocolData } from '../player/data.ts';
+import { type ProtocolData, withoutCode } from '../player/data.ts';
+import type { SharedSpecification } from '../player/shared-specification.ts';
 import { operators } from './tla-operators.ts';
 
 const tla = (text: string): string => `\`\`\`tla\n${text}\n\`\`\``;
@@ -123,7 +124,7 @@ The file Lock.cfg gives the constants their values, and names the properties.
 ${config}
 \`\`\`
 
-With all its rules, the lock passes. In the first lab, you write such a lock yourself.
+With all its rules, the lock passes. [Open it in the playground](playground.html) to step through it by hand, and to change it. In [the first lab](lab-lock.html), you write such a lock yourself.
 
 \`\`\`sh
 npx lockstep check Lock.tla
@@ -146,6 +147,8 @@ ${table}
 
 const lock = [...tlaGuide.matchAll(/```tla\n([^`]*)```/g)].map(([, text]) => text).join('\n');
 
+export const lockSpecification: SharedSpecification = { module: lock, config };
+
 const variants = Object.entries({
   Lock: lock,
   LockNoGuard: lock.replace('  /\\ holders = {}\n  /\\ phase', '  /\\ phase'),
@@ -155,6 +158,7 @@ const variants = Object.entries({
 
 /** The lock and its variants, as a protocol without code. */
 export const lockData: ProtocolData = {
+  ...withoutCode,
   name: 'lock',
   texts: [
     ['Lock.cfg', config],
@@ -169,11 +173,4 @@ export const lockData: ProtocolData = {
     { names: ['MutualExclusionInv'], words: 'At most one client holds the lock.' },
     { names: ['NoStarvationProp'], words: 'A client that waits eventually gets the lock.' },
   ],
-  scenarios: [],
-  functions: [],
-  actors: [],
-  phases: [],
-  variables: [],
-  model: '',
-  modules: [],
 };

@@ -10,11 +10,13 @@ import {
 import type { Failure, ReplayResult } from '../../harness/conformance/result/result.ts';
 import { roundsMax } from '../../harness/conformance/run/rounds.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
-import { check } from '../../harness/tla/check.ts';
+import { type CheckOutcome, check } from '../../harness/tla/check.ts';
+import type { DisabledAction } from '../../harness/tla/explore/deadlock.ts';
 import { counterexampleOf } from './counterexample.ts';
 import type { CodeChange, Script } from './data.ts';
 import { definitionOf } from './definitions.ts';
 import { evaluationText, thrownText } from './error-text.ts';
+import { refusal } from './false-conjuncts.ts';
 import { keySteps, runPlayback } from './frames.ts';
 import { worstOf } from './observe.ts';
 import { type Recording, recordingOf } from './playback.ts';
@@ -48,7 +50,9 @@ export type Check = readonly [
   run: (onProgress: OnProgress) => Outcome | Promise<Outcome>,
 ];
 
-const limits = { statesMax: 3_000_000, secondsMax: 300 };
+/** The depth ends a search in which one value grows for ever, before it fills the tab's memory. */
+const limits = { statesMax: 3_000_000, secondsMax: 300, depthMax: 10_000 };
+const printedMax = 50;
 const historiesMax = 40;
 /** The page's copy of a model lacks these. It has the events of the scenarios, but not their assertions. */
 const notInPage = (
@@ -103,15 +107,37 @@ export function modelCheck(
   showsFormula = false,
 ): Outcome {
   const spec = player.spec(config);
+  const printed: string[] = [];
   const outcome = check(spec.specification, {
     ...limits,
     onProgress: ({ distinct }) => onProgress(`${plural(distinct, 'state')} so far`),
+    host: { print: (text) => void (printed.length <= printedMax && printed.push(text)) },
   });
+  const shown = shownOutcome(player, config, outcome, showsFormula);
+  const output = printed.map((text, index) => (index < printedMax ? text : '…'));
+  const detail = [shown.detail ?? [], output].flat().join('\n');
+  return detail === '' ? shown : { ...shown, detail };
+}
+
+function shownOutcome(
+  player: Player,
+  config: string,
+  outcome: CheckOutcome,
+  showsFormula: boolean,
+): Outcome {
+  const spec = player.spec(config);
   const { verdict, violation, distinct, seconds, limit = 'nothing was checked' } = outcome;
   const effort = `${plural(distinct, 'state')} in ${seconds.toFixed(1)} s`;
-  if (verdict === 'ok') return { verdict, words: `No violation; all ${effort}.` };
+  const remarks = [
+    outcome.properties.length === 0 && 'the configuration names no INVARIANT or PROPERTY',
+    ...(outcome.remarks ?? []),
+  ].flatMap((remark) => (remark ? ` ${sentence(remark)}.` : []));
+  if (verdict === 'ok')
+    return { verdict, words: `No violation; all ${effort}.${remarks.join('')}` };
+  if (verdict === 'vacuous') return { verdict: 'unknown', words: remarks.join('').trim() };
+  const advice = outcome.overBudget ? ' Can a variable grow without bound?' : '';
   if (violation === undefined)
-    return { verdict: 'unknown', words: `${sentence(limit)}; ${effort}.` };
+    return { verdict: 'unknown', words: `${sentence(limit)}; ${effort}.${advice}` };
   if (outcome.trace.length === 0)
     return { verdict: 'error', words: evaluationText(spec.specification, violation) };
   const recording = counterexampleOf(player.data, spec, { ...outcome, violation });
@@ -122,8 +148,17 @@ export function modelCheck(
     verdict: 'violation',
     words: `${title} ${plainText(words).replace(/[^.”]$/, '$&.')} Searched ${effort}.`,
     ...(showsFormula && formulaOf(player, config, violation.name)),
+    ...(violation.disabled && { detail: disabledText(violation.disabled) }),
     recording,
   };
+}
+
+function disabledText(disabled: readonly DisabledAction[]): string {
+  return disabled
+    .flatMap(({ action, guard }) =>
+      guard ? `${action}: ${plainText(refusal(guard, action))}` : [],
+    )
+    .join('\n');
 }
 
 function formulaOf({ data }: Player, config: string, name: string): Pick<Outcome, 'detail'> {

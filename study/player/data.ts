@@ -136,6 +136,17 @@ export interface ProtocolData {
   readonly stages?: readonly { readonly file: string; readonly check: string }[];
 }
 
+/** The fields of a page's data that a specification without code leaves empty. */
+export const withoutCode = {
+  scenarios: [],
+  functions: [],
+  actors: [],
+  phases: [],
+  variables: [],
+  model: '',
+  modules: [],
+} as const satisfies Partial<ProtocolData>;
+
 export interface ConfigData {
   /** The file name, such as `MCSaga.cfg`. */
   readonly name: string;

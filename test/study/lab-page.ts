@@ -3,25 +3,9 @@ import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { labFolder } from '../../scripts/new/lab-files.ts';
 import { solutionOf } from './lab-answers.ts';
-import { check, clickFor, follow, reload, type Site, textOf, textsOf } from './open-site.ts';
+import { check, clickFor, follow, reload, type Site, textOf, textsOf, write } from './open-site.ts';
 
 const lab = labFolder('lab-commit');
-
-async function write(page: Page, draft: string): Promise<void> {
-  await page.focus('.cm-content');
-  await page.keyboard.down('Control');
-  await page.keyboard.press('KeyA');
-  await page.keyboard.up('Control');
-  await page.$eval(
-    '.cm-content',
-    (element, text) => {
-      const clipboardData = new DataTransfer();
-      clipboardData.setData('text/plain', text);
-      element.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
-    },
-    draft,
-  );
-}
 
 export function testLabPage(site: Site): void {
   let page: Page;

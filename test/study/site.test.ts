@@ -21,6 +21,7 @@ import {
   textOf,
   textsOf,
 } from './open-site.ts';
+import { testPlayground } from './playground.ts';
 import { testWaysIn } from './ways-in.ts';
 
 const site = siteOf([...new Set([...selectedProtocols, 'two-phase-commit'])]);
@@ -158,4 +159,5 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
 describe.skipIf(isSkipped)(`any page${skipNote}`, () => testFeatures(site));
 describe.skipIf(isSkipped)(`a figure${skipNote}`, () => testFigures(site));
 describe.skipIf(isSkipped)(`a lab${skipNote}`, () => testLabPage(site));
+describe.skipIf(isSkipped)(`the playground${skipNote}`, () => testPlayground(site));
 describe.skipIf(isSkipped)(`the site${skipNote}`, () => testWaysIn(site));

@@ -1,0 +1,133 @@
+/**
+ * The playground. The reader's draft is in the browser's storage. A specification from a link stays
+ * in the URL, with its edits, until the reader keeps it, and is evaluated only on request.
+ */
+import { markup } from '../../harness/conformance/report/markup.ts';
+import {
+  dataOf,
+  emptySpecification,
+  readShared,
+  type SharedSpecification,
+} from '../player/shared-specification.ts';
+import { readAddress, writeAddress } from './address.ts';
+import { clearChecks, showChecks } from './checks.ts';
+import { copyFrom, fill, onClick, one } from './dom.ts';
+import { DraftEditor, type Drafts, storageStatus } from './draft-editor.ts';
+import { Progress } from './lab-progress.ts';
+import { forAddress, fromAddress } from './packed.ts';
+import { showWalk } from './walker.ts';
+
+const moduleFile = 'module.tla';
+const configFile = 'configuration.cfg';
+
+const linkNotice = markup`<div class="banner consent"><p><b>This specification comes from a link.</b> Your own draft is unchanged, and what you edit here is kept only in the address.</p><button type="button" data-keep>Make this my draft</button> <a class="button" href="#">Open my draft</a></div>`;
+const brokenNotice = markup`<p class="banner lost">This link is incomplete or damaged, so the page shows your own draft.</p>`;
+
+export class Playground implements Drafts {
+  readonly #stored = new Progress('playground');
+  readonly #module: DraftEditor;
+  readonly #config: DraftEditor;
+  /** By file. Set while the page shows a link. */
+  #linked: Map<string, string> | undefined;
+  /** Counts the changes of the URL and the edits, so that only the latest one takes effect. */
+  #version = 0;
+
+  /** editor.js must be loaded. */
+  constructor() {
+    this.#module = new DraftEditor(one('#module'), this, one('#stored'));
+    this.#config = new DraftEditor(one('#config'), this, one('#stored'));
+    one('#check').onclick = () => this.#run('check');
+    one('#walk').onclick = () => this.#run('walk');
+    one('#share').onclick = async () =>
+      copyFrom(one('#share'), new URL(await this.#fragment(), location.href).href);
+    one('#reset').onclick = () => this.#replaceDraft(emptySpecification);
+    onClick(one('#notice'), 'keep', () => this.#replaceDraft(this.#shown));
+    addEventListener('keydown', ({ key, ctrlKey, metaKey }) => {
+      if (key === 'Enter' && (ctrlKey || metaKey)) this.#run('check');
+    });
+    addEventListener('hashchange', () => void this.follow());
+  }
+
+  get isStored(): boolean {
+    return this.#linked !== undefined || this.#stored.isStored;
+  }
+
+  draft(file: string): string | undefined {
+    return this.#linked ? this.#linked.get(file) : this.#stored.draft(file);
+  }
+
+  setDraft(file: string, text: string): void {
+    if (this.#linked === undefined) return this.#stored.setDraft(file, text);
+    this.#linked.set(file, text);
+    const version = ++this.#version;
+    void this.#fragment().then((fragment) => {
+      if (version === this.#version) history.replaceState(null, '', fragment);
+    });
+  }
+
+  get #shown(): SharedSpecification {
+    return { module: this.#module.text, config: this.#config.text };
+  }
+
+  async #fragment(): Promise<string> {
+    return writeAddress({ edit: await forAddress(JSON.stringify(this.#shown)) });
+  }
+
+  async follow(): Promise<void> {
+    const version = ++this.#version;
+    const { edit } = readAddress(location.hash);
+    const shared = edit === undefined ? undefined : await unpacked(edit);
+    if (version !== this.#version) return;
+    this.#linked = shared && filesOf(shared);
+    fill(one('#notice'), shared ? linkNotice : edit === undefined ? undefined : brokenNotice);
+    one('#reset').hidden = shared !== undefined;
+    one('#playground').classList.toggle('linked', shared !== undefined);
+    one<HTMLFieldSetElement>('.tools').disabled = false;
+    this.#module.open(moduleFile, emptySpecification.module);
+    this.#config.open(configFile, emptySpecification.config);
+    clearChecks(one('#results'));
+    document.body.dataset.shows = location.hash;
+  }
+
+  #replaceDraft(wanted: SharedSpecification): void {
+    const empty = filesOf(emptySpecification);
+    const files = [...filesOf(wanted)];
+    const losesText = files.some(
+      ([file, text]) => ![undefined, text, empty.get(file)].includes(this.#stored.draft(file)),
+    );
+    if (losesText && !confirm('Discard your draft?')) return;
+    for (const [file, text] of files) this.#stored.setDraft(file, text);
+    one('#stored').textContent = storageStatus(this.#stored);
+    if (this.#linked) location.hash = '';
+    else void this.follow();
+  }
+
+  #run(what: 'check' | 'walk'): void {
+    const data = dataOf(this.#shown);
+    const config = data.configs[0]?.name ?? '';
+    const results = one('#results');
+    const reveal = (): void => one('#outcome').scrollIntoView({ block: 'nearest' });
+    const running =
+      what === 'check'
+        ? showChecks(results, data, { configs: [config] })
+        : showWalk(results, data, config);
+    reveal();
+    // After a long search, the reader may be typing.
+    void running.then(() => document.activeElement?.closest('.editor') || reveal());
+  }
+}
+
+function filesOf({ module, config }: SharedSpecification): Map<string, string> {
+  return new Map([
+    [moduleFile, module],
+    [configFile, config],
+  ]);
+}
+
+async function unpacked(edit: string): Promise<SharedSpecification | undefined> {
+  try {
+    return readShared(JSON.parse(await fromAddress(edit)));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,66 @@
+/** What the model checker of a page says about any module. playground.ts has the page itself. */
+import { beforeAll, expect, test } from 'vitest';
+import { grammarFiles } from '../../harness/files.ts';
+import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import { modelCheck } from '../../study/player/check-edits.ts';
+import { statesShownMax } from '../../study/player/counterexample.ts';
+import { createPlayer } from '../../study/player/player.ts';
+import { dataOf } from '../../study/player/shared-specification.ts';
+
+beforeAll(() => loadGrammar(grammarFiles));
+
+function checked(body: string, config: string) {
+  const module = `---- MODULE Mine ----\nEXTENDS Integers, TLC\n${body}\n====`;
+  const player = createPlayer(dataOf({ module, config }), async () => ({}));
+  return modelCheck(player, 'Mine.cfg', () => {}, true);
+}
+
+const counter = (next: string, config = '', more = '') =>
+  checked(`VARIABLE x\nInit == x = 0\nNext == ${next}\n${more}`, `INIT Init NEXT Next ${config}`);
+
+test('checks PlusCal, and a module below the first', () => {
+  const algorithm = '(* --algorithm A { variable x = 0; { l: x := 1 } } *)\nZero == x = 0';
+  expect(checked(algorithm, 'INVARIANT Zero').words).toMatch(/^Zero is violated/);
+  const both = 'I == INSTANCE Other\nSmall == x < I!Top\n====\n---- MODULE Other ----\nTop == 2';
+  expect(counter("x' = x + 1", 'INVARIANT Small', both).recording?.frames).toHaveLength(3);
+});
+
+test('says so if there was no property or no state to check, and shows what is printed', () => {
+  expect(counter("x' = 1 - x /\\ PrintT(<<x>>)")).toMatchObject({
+    verdict: 'ok',
+    words: expect.stringMatching(/names no INVARIANT/),
+    detail: '<<0>>\n<<1>>',
+  });
+  expect(checked("VARIABLE x\nInit == x \\in {}\nNext == x' = x", 'INIT Init NEXT Next')).toEqual({
+    verdict: 'unknown',
+    words: expect.stringMatching(/No state satisfies/),
+  });
+});
+
+test('explains a deadlock, and gives no verdict on a variable without a bound', () => {
+  expect(counter("x < 2 /\\ x' = x + 1").detail).toBe('Next: x < 2 is false, as x is 2');
+  expect(counter("x' = x + 1")).toMatchObject({
+    verdict: 'unknown',
+    words: expect.stringMatching(/without bound/),
+  });
+});
+
+test('shows the end of a long counterexample, and marks no part of a longer loop', () => {
+  const { frames } = counter("x' = x + 1", 'INVARIANT Small', 'Small == x < 999').recording!;
+  expect(frames).toHaveLength(statesShownMax);
+  expect(frames[0]).toMatchObject({
+    sentence: [{ strong: 'After 700 steps' }],
+    tables: [{ rows: [{ cells: [{ text: '700' }] }] }],
+  });
+  const looping = (next: string) =>
+    checked(
+      `VARIABLE x\nNext == x' = ${next}\nSpec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)\nEnds == <>(x < 0)`,
+      'SPECIFICATION Spec PROPERTY Ends',
+    );
+  const long = looping('(x + 1) % 400');
+  expect([long.recording?.loop, long.words]).toEqual([
+    undefined,
+    expect.stringMatching(/400 steps/),
+  ]);
+  expect(looping('IF x = 399 THEN 398 ELSE x + 1').words).toMatch(/Steps 300 to 301 can repeat/);
+});

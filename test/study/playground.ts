@@ -1,0 +1,139 @@
+/** The playground in the browser. site.test.ts runs this. */
+import { deflateRawSync } from 'node:zlib';
+import type { Page } from 'puppeteer-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { lockSpecification } from '../../study/page/tla-guide.ts';
+import {
+  attributesOf,
+  check,
+  clickFor,
+  follow,
+  reload,
+  type Site,
+  textOf,
+  textsOf,
+  write,
+} from './open-site.ts';
+
+const moduleOf = (body: string): string =>
+  `---- MODULE Mine ----\nEXTENDS Integers\nVARIABLE x\n${body}\n====`;
+
+const linkTo = (shared: unknown): string =>
+  `#edit=${deflateRawSync(JSON.stringify(shared)).toString('base64url')}`;
+
+export function testPlayground(site: Site): void {
+  let page: Page;
+  beforeAll(async () => {
+    page = await site.open('playground.html');
+  });
+  afterAll(async () => {
+    await page?.close();
+    expect(site.takeErrors()).toEqual([]);
+  });
+
+  const press = async (selector: string): Promise<void> => {
+    await page.$eval(selector, (button) => (button as HTMLElement).click());
+    await page.waitForSelector('.walker[aria-busy=false]');
+  };
+  const draft = moduleOf("Init == x \\in {0, 1}\nNext == x' = x + 2\nSmall == x < 5");
+  const shown = () => textOf(page, '#module .cm-content');
+
+  test('stays usable during an endless evaluation, and stops it', async () => {
+    await write(
+      page,
+      moduleOf("Init == x = 0\nNext == x' = x /\\ \\A a, b \\in 1..999999 : a + b > x"),
+    );
+    await page.click('#check');
+    await page.waitForFunction(() => document.querySelector('#results .running b')?.textContent);
+    await page.click('#results button');
+    expect(await textOf(page, '#results')).toMatch(/Stopped/);
+    await page.click('#walk');
+    await page.click('[data-walk=stop]');
+    expect(await textOf(page, '#results')).toMatch(/Stopped/);
+    await expect.poll(() => page.workers().length, { timeout: 30_000 }).toBe(0);
+  });
+
+  test('shows a counterexample of the stored draft, and fits a phone', async () => {
+    await write(page, draft);
+    await write(page, 'INIT Init NEXT Next INVARIANT Small', '#config');
+    await reload(page);
+    await page.setViewport({ width: 420, height: 900 });
+    expect(await check(page)).toBe('violation');
+    expect(await textsOf(page, '.sequence li')).toEqual(['The initial state', 'Next', 'Next']);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(420);
+  });
+
+  test('steps by hand, undoes, and repeats the run after an edit', async () => {
+    await press('#walk');
+    expect(await textsOf(page, '.choices small')).toEqual(['x = 0', 'x = 1']);
+    await press('.choices li:last-child button');
+    await press('.choices button');
+    await press('.choices button');
+    expect(await textOf(page, '.walker .verdict')).toMatch(/^Small is violated/);
+    await press('[data-walk=undo]');
+    expect(await textsOf(page, '.walker :is(.lit, .verdict)')).toEqual(['3']);
+    await write(page, draft.replace('x + 2', 'x + 3'));
+    await press('#walk');
+    expect(await textsOf(page, '.walker .lit')).toEqual(['4']);
+    await press('[data-walk=restart]');
+    expect(await textsOf(page, '.choices b')).toEqual(['Initial state 1', 'Initial state 2']);
+  });
+
+  test('copies a link that opens the same texts', async () => {
+    await page.evaluate(() => {
+      navigator.clipboard.writeText = async (text) => document.body.setAttribute('data-link', text);
+    });
+    await page.click('#share');
+    await page.waitForSelector('[data-link]');
+    const texts = await textsOf(page, '.cm-content');
+    const other = await site.open((await attributesOf(page, 'body', 'data-link'))[0]!);
+    expect(await textOf(other, '#notice')).toMatch(/comes from a link/);
+    expect(await textsOf(other, '.cm-content')).toEqual(texts);
+    await other.close();
+  });
+
+  test('keeps the draft when a link is opened and edited, and the link stays text', async () => {
+    const own = await shown();
+    const module = moduleOf(`Init == x = "<img src=x>"\nNext == x' = "\${<img>}\`"`);
+    await follow(page, linkTo({ module, config: 'INIT Init NEXT Next' }));
+    expect(await textOf(page, '#results')).toBe('');
+    await press('#walk');
+    expect(await textOf(page, '.walker')).toMatch(/"<img src=x>" → "\$\{<img>\}`"/);
+    expect(await page.$('#results img')).toBeNull();
+    const before = page.url();
+    await write(page, moduleOf('Edited == 1'));
+    await expect.poll(() => page.url()).not.toBe(before);
+    await reload(page);
+    expect(await shown()).toContain('Edited');
+    await clickFor(page, '#notice a');
+    expect(await shown()).toBe(own);
+  });
+
+  test('shows the draft in place of a damaged or oversized link', async () => {
+    const own = await shown();
+    const huge = { module: ' '.repeat(2 ** 24), config: '' };
+    for (const link of [lockSpecification, null, { module: 1 }, huge].map(linkTo)) {
+      await follow(page, link === linkTo(lockSpecification) ? link.slice(0, -20) : link);
+      expect(await textOf(page, '#notice')).toMatch(/damaged/);
+      expect(await shown()).toBe(own);
+    }
+  });
+
+  test("replaces the draft by the guide's lock only if the reader agrees", async () => {
+    const guide = await site.open('tla.html');
+    const [link = ''] = await attributesOf(guide, 'a[href^="playground.html#"]', 'href');
+    await guide.close();
+    await follow(page, link.replace('playground.html', ''));
+    expect(await check(page)).toBe('ok');
+    page.once('dialog', (dialog) => dialog.dismiss());
+    await page.click('[data-keep]');
+    expect(await page.evaluate(() => Object.values(localStorage).join())).toContain('MODULE Mine');
+    page.once('dialog', (dialog) => dialog.accept());
+    await clickFor(page, '[data-keep]');
+    await reload(page);
+    expect([await textOf(page, '#notice'), await shown()]).toEqual([
+      '',
+      expect.stringContaining('MODULE Lock'),
+    ]);
+  });
+}

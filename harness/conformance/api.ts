@@ -59,7 +59,7 @@ export { combineMutants } from './mutants/mutate.ts';
 export { strictly, outdatedPatches, survives } from './mutants/outdated.ts';
 export { type Compiler, loadCompiler, PatchError } from './mutants/patch.ts';
 export type { Share } from './mutants/share.ts';
-export { scopeWords } from './refine/scope-words.ts';
+export { scopeWords, uncoveredWords } from './refine/scope-words.ts';
 export { depthLines } from './replay/depth.ts';
 export { migrate } from './replay/migrate.ts';
 export { offersOf } from './replay/offers.ts';

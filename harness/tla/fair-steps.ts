@@ -1,11 +1,13 @@
 /** The steps of Next that a WF or SF conjunct of the configuration's SPECIFICATION requires. */
 import { EvaluationError, orError } from './diagnostic.ts';
 import type { LoadedSpec } from './engine.ts';
-import { type Argument, isOperatorArgument } from './semantics/ir.ts';
+import { type Argument, type Expr, isOperatorArgument } from './semantics/ir.ts';
 import { resolveOverride } from './semantics/override.ts';
+import { takeApart } from './semantics/temporal-parts.ts';
 import { parts } from './semantics/walk.ts';
 import { sourceText } from './source-text.ts';
 import type { Spec, State, Successor } from './spec.ts';
+import { callOf } from './specification.ts';
 import { type AtomFamilies, compileAtomFamilies } from './temporal/atom-families.ts';
 import { type Atom, AtomTable } from './temporal/formula.ts';
 import { bindingOf } from './temporal/level-at.ts';
@@ -21,13 +23,22 @@ interface Conditions {
   namesIn(index: number): ReadonlySet<string>;
 }
 
-const compiled = new WeakMap<Spec, Conditions>();
+const compiled = new WeakMap<Spec, Map<readonly Expr[], Conditions>>();
 
 /** Next may let any of millions of ticks pass, and that many successors do not fit in memory. */
 const successorsMax = 50_000;
 
 export function hasFairness(spec: Spec): boolean {
   return (spec as LoadedSpec).specification.fairness.length > 0;
+}
+
+/** The temporal conjuncts of the configuration's SPECIFICATION, or if it has none, of the definition `name`. */
+export function fairnessOr(spec: Spec, name: string): readonly Expr[] {
+  const { fairness, resolved } = (spec as LoadedSpec).specification;
+  const found = fairness.length > 0 ? undefined : resolved.scope.find(name);
+  return found?.kind === 'definitionEntity' && found.definition.parameters.length === 0
+    ? takeApart(callOf(found.definition), false).temporal
+    : fairness;
 }
 
 /**
@@ -39,9 +50,11 @@ export function fairSuccessors(
   spec: Spec,
   state: State,
   isSelected: (action: string) => boolean,
+  fairness = (spec as LoadedSpec).specification.fairness,
 ): readonly Successor[] | undefined {
-  const conditions = compiled.get(spec) ?? compileFairSteps(spec as LoadedSpec);
-  compiled.set(spec, conditions);
+  const known = compiled.get(spec) ?? new Map<readonly Expr[], Conditions>();
+  const conditions = known.get(fairness) ?? compileFairSteps(spec as LoadedSpec, fairness);
+  compiled.set(spec, known.set(fairness, conditions));
   useVocabulary((spec as LoadedSpec).specification.vocabulary);
   const codes = Int32Array.from(state, codeOf);
   // Quantified fairness has hundreds of conditions, and few are enabled. Only those are tried on each successor.
@@ -93,7 +106,7 @@ function mayHold(isEnabled: () => boolean): boolean {
   return orError(isEnabled) !== false;
 }
 
-function compileFairSteps({ specification }: LoadedSpec): Conditions {
+function compileFairSteps({ specification }: LoadedSpec, conjuncts: readonly Expr[]): Conditions {
   const { variables, vocabulary, texts } = specification;
   useVocabulary(vocabulary);
   const table = new AtomTable();
@@ -104,7 +117,7 @@ function compileFairSteps({ specification }: LoadedSpec): Conditions {
     reading: 'next',
     textOf: sourceText(texts),
   });
-  const { fairness } = reader.readAssumptions(specification.fairness, 'implied');
+  const { fairness } = reader.readAssumptions(conjuncts, 'implied');
   const compile = (part: 'enabled' | 'taken'): AtomFamilies =>
     compileAtomFamilies({
       variables,

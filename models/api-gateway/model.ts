@@ -71,6 +71,7 @@ export const model = defineModel({
     histories: 50,
     eventsMax: 200,
   },
+  requiredSteps: 'fair',
   refine: sessionScope('MCGatewaySessionsRefine.cfg', {
     kinds: ['signed', 'opaque'],
     sessionTicks: 2,

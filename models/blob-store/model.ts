@@ -53,6 +53,7 @@ export const model = defineModel({
     eventsMax: 260,
     settled,
   },
+  requiredSteps: 'fair',
   refine: sealScope,
   refineAlso: [repairScope, indexScope, failureScope],
   run: {

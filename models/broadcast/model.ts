@@ -51,6 +51,7 @@ export const model = defineModel({
     settings,
   },
   run: running,
+  requiredSteps: 'fair',
   refine: refinedBestEffort,
   refineAlso: [refined, refinedAnswer, refinedGone],
   condition: causalBroadcast,

@@ -86,6 +86,7 @@ export const model = defineModel({
     eventsMax: 160,
     settled,
   },
+  requiredSteps: 'fair',
   refine: {
     ...refined,
     config: 'MCCalmCartRefine.cfg',

@@ -62,6 +62,7 @@ export const model = defineModel({
     eventsMax: 120,
     settled,
   },
+  requiredSteps: 'fair',
   refine,
   refineAlso,
   run: {

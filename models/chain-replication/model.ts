@@ -87,6 +87,7 @@ export const model = defineModel({
     settled,
     settings,
   },
+  requiredSteps: 'fair',
   refine: { config: 'MCChainReplicationRefine.cfg', ...withCrash(pair) },
   refineAlso: [
     { config: 'MCChainReplicationRefineLarge.cfg', ...withCrash(founders) },

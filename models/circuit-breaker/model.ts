@@ -58,6 +58,7 @@ export const model = defineModel({
     settled,
   },
   run: { workload: workload(Number.POSITIVE_INFINITY), operator },
+  requiredSteps: 'fair',
   refine: {
     ...refined,
     config: 'MCCircuitBreakerRefine.cfg',

@@ -54,6 +54,7 @@ export const model = defineModel({
     eventsMax: 200,
     settled,
   },
+  requiredSteps: 'fair',
   refine: {
     ...oneServer,
     config: 'MCClockSyncRefineDelay.cfg',

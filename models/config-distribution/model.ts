@@ -70,6 +70,7 @@ export const model = defineModel({
     eventsMax: 90,
     settled,
   },
+  requiredSteps: 'fair',
   refine: { ...refined('Refine', { stores: ['s1', 's2'] }), workload: scripted(goodGood) },
   refineAlso: [
     {

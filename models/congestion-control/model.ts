@@ -68,6 +68,7 @@ export const model = defineModel({
     settled,
   },
   run: { protocol: () => running, workload: load, status },
+  requiredSteps: 'fair',
   refine: {
     config: 'MCCongestionControlRefineDrop.cfg',
     protocol: dropping,

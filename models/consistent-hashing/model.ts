@@ -60,6 +60,7 @@ export const model = defineModel({
     eventsMax: 80,
     settled,
   },
+  requiredSteps: 'fair',
   refine,
   refineAlso,
   object: kv,

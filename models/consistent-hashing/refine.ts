@@ -85,16 +85,6 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
     config: 'MCConsistentHashingRefine.cfg',
     protocol: uncommitted(quiet(consistentHashing({ ...pair, first: ['s2'], copies: 1 }), ['s1'])),
     workload: (world) => [...until(2, join('s1'))(world), ...onePut(world)],
-    waived: {
-      Store: {
-        edges: 1,
-        why: 'a client that reads in the joint view reaches the new owner before it writes; this would take a second client',
-      },
-      TakeCopy: {
-        edges: 1,
-        why: 'the specification may take a second copy from one old owner, while the code streams each piece once',
-      },
-    },
   },
   {
     ...crashing,

@@ -59,6 +59,7 @@ export const model = defineModel({
     eventsMax: 160,
     settled,
   },
+  requiredSteps: 'fair',
   refine: {
     ...refined,
     config: 'MCCopsRefine.cfg',

@@ -54,6 +54,7 @@ export const model = defineModel({
     settled,
     settings,
   },
+  requiredSteps: 'fair',
   refine: { ...restored, config: 'MCCrdtCoreCodeRefine.cfg', crashable: ['a'] },
   refineAlso: [
     { ...restored, config: 'MCCrdtCoreCodeRefineLarge.cfg' },
@@ -61,12 +62,6 @@ export const model = defineModel({
       ...calm,
       config: 'MCCrdtCoreThreeRefine.cfg',
       protocol: refinedThree,
-      waived: {
-        Merge: {
-          edges: 36,
-          why: 'in the code a message reaches only the peer that it was made for',
-        },
-      },
     },
     { ...allTypes, config: 'MCCrdtCoreCodeRefineTypes.cfg' },
     { ...allTypes, config: 'MCCrdtCoreCodeRefineTypesLarge.cfg' },

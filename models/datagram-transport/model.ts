@@ -106,6 +106,7 @@ export const model = defineModel({
     eventsMax: 110,
     settled,
   },
+  requiredSteps: 'fair',
   refine: refined('Refine', { streams: 2 }, { maxBytes: 1, readable: [1] }),
   refineAlso: [
     refined('RefineProbe', {}, { maxBytes: 1, maxProbe: 2, readable: [0] }),

@@ -53,6 +53,7 @@ export const model = defineModel({
     eventsMax: 160,
     settled,
   },
+  requiredSteps: 'fair',
   refine: {
     ...refineScope('MCDnsPlanEnactorRefine.cfg', { enactors: ['e1', 'e2'] }),
     symmetric: [['e1', 'e2']],

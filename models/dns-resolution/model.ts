@@ -72,6 +72,7 @@ export const model = defineModel({
     listen,
     workload: anything(Number.POSITIVE_INFINITY),
   },
+  requiredSteps: 'fair',
   refine,
   refineAlso: [refineTransfer, refineZeroTtl, refineCrash, refineCrashLarge],
   condition: boundedStaleness(fixed),

@@ -82,6 +82,7 @@ export const model = defineModel({
     settings,
   },
   run: { ...run, examples: [{ node: 'alice', operation: { type: 'query', key: 'cart' } }] },
+  requiredSteps: 'fair',
   refine: {
     ...refined,
     config: 'MCDynamoQuorumCodeRefine.cfg',
@@ -94,9 +95,6 @@ export const model = defineModel({
       config: 'MCDynamoQuorumCodeRefineHint.cfg',
       protocol: oneHint,
       workload: each(put('alice', 'new')),
-      waived: {
-        KeepHint: { edges: 10, why: 'no hint is kept for the replica that made the version' },
-      },
     },
     {
       ...refined,

@@ -17,10 +17,6 @@ import { anything, goodbye, settled } from './workload.ts';
 
 const nodes = ['a', 'b', 'c', 'd'];
 
-/** A seed that the other one has to ping first. */
-const waits = (edges: number) => ({
-  Hear: { edges, why: 'the other node learns of its seed only after it has pinged it' },
-});
 const small = { options: { network: 'set' }, workload: () => [], worldsMax: 20_000 } as const;
 
 export const model = defineModel({
@@ -60,13 +56,13 @@ export const model = defineModel({
     settled,
   },
   // One node watches the other, which refutes it once, ...
+  requiredSteps: 'fair',
   refine: {
     ...small,
     config: 'MCSwimCodeRefine.cfg',
     protocol: watching,
     faults: [],
     crashesMax: 0,
-    waived: waits(1),
   },
   refineAlso: [
     // ... or leaves, ...
@@ -77,7 +73,6 @@ export const model = defineModel({
       workload: goodbye,
       faults: [],
       crashesMax: 0,
-      waived: waits(2),
     },
     // ... or crashes, and restarts with a new incarnation.
     {
@@ -87,7 +82,6 @@ export const model = defineModel({
       faults: ['crash', 'crash in the middle of a step'],
       crashable: ['b'],
       crashesMax: 1,
-      waived: waits(2),
     },
     // A third node helps with the probe, and carries the suspicion and the refutation.
     {
@@ -96,13 +90,6 @@ export const model = defineModel({
       protocol: probingIndirectly,
       faults: [],
       crashesMax: 0,
-      waived: {
-        Suspect: {
-          edges: 9,
-          why: 'members are probed in turn, so c is not always the next suspect',
-        },
-        Hear: { edges: 6, why: 'the dead are not probed, and this scope has no other gossip' },
-      },
     },
   ],
   run: {

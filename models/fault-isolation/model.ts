@@ -68,6 +68,7 @@ export const model = defineModel({
     eventsMax: 220,
     settled,
   },
+  requiredSteps: 'fair',
   refine: migrationScope,
   refineAlso: furtherScopes,
   run: {

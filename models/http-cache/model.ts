@@ -95,6 +95,7 @@ export const model = defineModel({
   },
   run: { protocol: () => build(cluster), workload: load, listen },
   // Two users of one browser, one after the other, and time.
+  requiredSteps: 'fair',
   refine: {
     ...refined,
     config: 'MCHttpCacheRefine.cfg',

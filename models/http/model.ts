@@ -63,6 +63,7 @@ export const model = defineModel({
     eventsMax: 130,
     settled,
   },
+  requiredSteps: 'fair',
   refine: {
     ...refined,
     config: 'MCHttpConnectionRefine.cfg',
@@ -113,12 +114,6 @@ export const model = defineModel({
       crashesMax: 1,
       crashable: [server],
       workload: posts(1, { mayGiveUp: true }),
-      waived: {
-        CrashServer: {
-          edges: 30,
-          why: 'in the simulator, the crash of a server does not lose the responses that it has sent',
-        },
-      },
     },
   ],
   run: { protocol: () => http(cluster), listen },

@@ -102,6 +102,7 @@ export const model = defineModel({
     eventsMax: 160,
     settled,
   },
+  requiredSteps: 'fair',
   refine: refined('RefineFlood', { clients }, addThird),
   refineAlso: [
     refined(

@@ -57,6 +57,7 @@ export const model = defineModel({
     eventsMax: 150,
     settled,
   },
+  requiredSteps: 'fair',
   refine: {
     ...refined,
     config: 'MCLeaseCacheRefine.cfg',

@@ -38,6 +38,7 @@ export const model = defineModel({
     settled,
     settings,
   },
+  requiredSteps: 'fair',
   refine: refined,
   refineAlso: [refinedCrash, refinedAttacked],
   run: running,

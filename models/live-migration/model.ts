@@ -57,6 +57,7 @@ export const model = defineModel({
     settled,
   },
   run: { protocol: () => liveMigration(nodes), workload: calls, operator: backAndForth, status },
+  requiredSteps: 'fair',
   refine,
   refineAlso,
   object: kv,

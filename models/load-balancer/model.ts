@@ -30,11 +30,6 @@ const refined = {
   worldsMax: 20_000,
 } as const;
 
-/** The only edges that the code never takes. */
-const lostCall = (edges: number) => ({
-  Tell: { edges, why: 'a client whose request was lost cannot know that, and times out' },
-});
-
 export const model = defineModel({
   name: 'load-balancer',
   topic: 'Network load balancing',
@@ -66,12 +61,12 @@ export const model = defineModel({
     settled,
   },
   run: { workload: load, listen },
+  requiredSteps: 'fair',
   refine: {
     ...refined,
     config: 'MCLoadBalancerRefine.cfg',
     protocol: retried.protocol,
     workload: failing,
-    waived: lostCall(1),
   },
   refineAlso: [
     {
@@ -82,21 +77,18 @@ export const model = defineModel({
       faults: ['loss', 'crash'],
       crashable: ['l1', 'b1'],
       crashesMax: 2,
-      waived: lostCall(2),
     },
     {
       ...refined,
       config: 'MCLoadBalancerRefineLeave.cfg',
       protocol: leaving.protocol,
       workload: asking(1),
-      waived: lostCall(2),
     },
     {
       ...refined,
       config: 'MCLoadBalancerRefineTwoLarge.cfg',
       protocol: leavingTwo.protocol,
       workload: asking(1),
-      waived: lostCall(8),
     },
     {
       ...refined,

@@ -47,6 +47,7 @@ export const model = defineModel({
     eventsMax: 130,
     settled,
   },
+  requiredSteps: 'fair',
   refine,
   refineAlso,
   run: {

@@ -44,6 +44,7 @@ export const model = defineModel({
     settled,
     settings,
   },
+  requiredSteps: 'fair',
   refine: {
     config: 'MCLamportMutexRefine.cfg',
     protocol: pair,

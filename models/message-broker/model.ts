@@ -33,7 +33,6 @@ const refine = {
   worldsMax: 30_000,
 } as const;
 
-const onlyForward = 'the only consumer never returns to an older receipt';
 const onePartition = { ...fixed, partitions: 1 };
 const twoMembers = groupMapping(() => onePartition, billing.slice(0, 2));
 
@@ -79,6 +78,7 @@ export const model = defineModel({
     workload: anything(300),
     examples: [{ node: 'alice', operation: { type: 'peek', queue: 'jobs', after: 0 } }],
   },
+  requiredSteps: 'fair',
   refine: {
     ...refine,
     config: 'MCMessageBrokerRefine.cfg',
@@ -115,7 +115,6 @@ export const model = defineModel({
       workload: once(['g1'], 1),
       faults: ['crash', 'crash in the middle of a step'],
       crashesMax: 1,
-      waived: { Handle: { edges: 3, why: onlyForward } },
     },
     {
       ...refine,
@@ -123,7 +122,6 @@ export const model = defineModel({
       protocol: refinedGroups,
       workload: once(['g1']),
       symmetric: [['alice', 'bob']],
-      waived: { Handle: { edges: 3, why: onlyForward } },
     },
     {
       ...refine,
@@ -131,7 +129,6 @@ export const model = defineModel({
       protocol: refinedGroups,
       workload: once(['g1', 'g2']),
       symmetric: [['alice', 'bob']],
-      waived: { Handle: { edges: 22, why: onlyForward } },
     },
   ],
   condition: atLeastOnce,

@@ -68,6 +68,7 @@ export const model = defineModel({
     histories: 24,
     eventsMax: 300,
   },
+  requiredSteps: 'fair',
   refine: refineScope('MCMultiPaxosRefine.cfg', {
     servers: pair,
     ballotMax: 1,
@@ -89,13 +90,7 @@ export const model = defineModel({
         ballotMax: 2,
         heartbeatTicks: disabled,
       }),
-      waived: {
-        Learn: { edges: 6, why: noHeartbeats },
-        Lead: {
-          edges: 1,
-          why: 'a candidate learns the chosen prefix in the step in which it takes the lead',
-        },
-      },
+      waived: { Learn: { edges: 4, why: noHeartbeats } },
     },
   ],
   run,

@@ -59,6 +59,7 @@ export const model = defineModel({
     eventsMax: 700,
     settled,
   },
+  requiredSteps: 'fair',
   refine: twoShards,
   refineAlso: furtherScopes,
   run: {

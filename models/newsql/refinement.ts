@@ -79,25 +79,6 @@ function scope(config: string, calls: readonly Call[]) {
   return { config, protocol, workload, options, faults: [], crashesMax: 0, worldsMax: 20_000 };
 }
 
-/** What remains depends on the past of a state, which a guard cannot see. */
-const reasons = {
-  Abort:
-    'the other transaction had its write lock before this one could lose a read lock, so this client has not read yet',
-  Commit:
-    'this state arises only if the last vote came after time had advanced, so now().latest is beyond this timestamp',
-  Close:
-    'the read already waits at an earlier timestamp, which a copy of its request does not change',
-};
-
-/** How many edges of each action the code does not take. */
-function waived(counts: Partial<Record<keyof typeof reasons, number>>) {
-  const entries = Object.entries(counts).map(([action, edges]) => [
-    action,
-    { edges, why: reasons[action as keyof typeof reasons] },
-  ]);
-  return Object.fromEntries(entries);
-}
-
 const transfer = transaction('a', read('y'), write('x', 'a'), write('y', 'a'));
 
 export const twoShards = scope('MCNewSqlRefine.cfg', [transfer]);
@@ -114,27 +95,23 @@ export const furtherScopes = [
       transaction('a', write('x', 'a')),
       transaction('b', read('x')),
     ]),
-    waived: waived({ Close: 1 }),
   },
   {
     ...scope('MCNewSqlRefineConflict.cfg', [
       transaction('a', read('x'), write('x', 'a')),
       transaction('b', read('x'), write('x', 'b')),
     ]),
-    waived: waived({ Abort: 2, Commit: 4 }),
   },
   {
     ...scope('MCNewSqlRefineConflictLarge.cfg', [
       transaction('a', read('y'), write('y', 'a')),
       transaction('b', write('x', 'b'), write('y', 'b')),
     ]),
-    waived: waived({ Abort: 3, Commit: 5 }),
   },
   {
     ...scope('MCNewSqlRefineReaderLarge.cfg', [
       transaction('a', write('x', 'a'), write('y', 'a')),
       transaction('b', read('x'), read('y')),
     ]),
-    waived: waived({ Close: 2, Commit: 4 }),
   },
 ];

@@ -63,6 +63,7 @@ export const model = defineModel({
     settings,
   },
   run: { protocol: () => protocolFor({ ...tailing, batch: 16 }), workload: anything(300) },
+  requiredSteps: 'fair',
   refine: {
     ...refine,
     config: 'MCOutboxInboxRefine.cfg',
@@ -76,12 +77,6 @@ export const model = defineModel({
     calm('MCOutboxInboxRefineOutbox.cfg', refinedOutbox, 'o1', 'o2'),
     {
       ...calm('MCOutboxInboxRefineInbox.cfg', refinedInbox, 'o1'),
-      waived: {
-        Publish: {
-          edges: 16,
-          why: 'a relay publishes in order from the cursor; the specification may repeat events in any order',
-        },
-      },
     },
     {
       ...refine,

@@ -54,6 +54,7 @@ export const model = defineModel({
     settled,
   },
   run: { protocol: () => clusterOf(real), workload: load },
+  requiredSteps: 'fair',
   refine,
   refineAlso,
   condition: timelyAndAccurate,

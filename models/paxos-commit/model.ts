@@ -84,6 +84,7 @@ export const model = defineModel({
     settings,
     survives: dispensable(replayed),
   },
+  requiredSteps: 'fair',
   refine: exhaustive('MCPaxosCommitRefine.cfg', refined, ['leader1']),
   refineAlso: [
     exhaustive('MCPaxosCommitRefinePair.cfg', refinedPair, ['rm1', 'acc1']),

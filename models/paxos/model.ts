@@ -69,6 +69,7 @@ export const model = defineModel({
     settled,
   },
   // Two clients that contend. Both acceptors must join a ballot, and one is enough to accept.
+  requiredSteps: 'fair',
   refine: {
     config: 'MCCasPaxosRefine.cfg',
     protocol: paxos({ ...pair, clients: ['alice', 'bob'], attemptsMax: 1, acceptQuorum: 1 }),

@@ -92,6 +92,7 @@ export const model = defineModel({
     settled,
     settings,
   },
+  requiredSteps: 'fair',
   refine: {
     ...refined,
     config: 'MCPrimaryBackupRefine.cfg',
@@ -120,7 +121,6 @@ export const model = defineModel({
       config: 'MCPrimaryBackupRefineRemoveLarge.cfg',
       protocol: small(['n1', 'n2'], { mode: 'synchronous' }),
       workload: () => [assign('n1')],
-      waived: { Fence: { edges: 4, why: 'a removed replica is not notified of later epochs' } },
     },
     {
       ...refined,

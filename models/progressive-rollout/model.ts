@@ -73,6 +73,7 @@ export const model = defineModel({
     workload: load,
     operator: releaseAgain,
   },
+  requiredSteps: 'fair',
   refine: {
     ...refine,
     config: 'MCRolloutRefine.cfg',

@@ -49,6 +49,7 @@ export const model = defineModel({
     eventsMax: 450,
     settled,
   },
+  requiredSteps: 'fair',
   refine: everyChange,
   refineAlso: [shrinking, replacement],
   run,

@@ -58,6 +58,7 @@ export const model = defineModel({
     eventsMax: 300,
     settled,
   },
+  requiredSteps: 'fair',
   refine: oneCrash,
   refineAlso: [twoTerms, threeServers],
   run,

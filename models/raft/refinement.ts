@@ -10,9 +10,6 @@ import { handTo, withInstantDisk } from './instant-disk.ts';
 import { configured, refined, refinedRaft, sectorBytes, settingOf } from './scopes.ts';
 import { transfers } from './workload.ts';
 
-const repeatedRefusal =
-  'the leader handles a refusal and sends the entries again in one event; if it has sent them before, the event changes nothing';
-
 /** The specification does not count crashes. So once s1 has recovered in term 1, it may crash again. */
 function secondCrash(world: World): readonly Event[] {
   const { crashes, state } = nodeOf(world, 's1');
@@ -32,10 +29,6 @@ export const oneCrash: RefineScopeDefinition = {
   crashesMax: 1,
   crashable: ['s1'],
   worldsMax: 200_000,
-  waived: {
-    HandleAppendEntriesResponse: { edges: 10, why: repeatedRefusal },
-    Crash: { edges: 2, why: 's1 crashes only once before its first term' },
-  },
 };
 
 const withoutCrashes = {
@@ -83,5 +76,4 @@ export const threeServers: RefineScopeDefinition = {
   config: 'MCRaftRefineThreeLarge.cfg',
   protocol: cluster(['s1', 's2', 's3']),
   workload: (world) => oneRequest(world, [write]),
-  waived: { HandleAppendEntriesResponse: { edges: 29, why: repeatedRefusal } },
 };

@@ -73,6 +73,7 @@ export const model = defineModel({
     eventsMax: 120,
     settled,
   },
+  requiredSteps: 'fair',
   refine,
   refineAlso,
   condition,

@@ -41,6 +41,7 @@ export const model = defineModel({
     settled,
   },
   run: { listen: listenWith(replayed) },
+  requiredSteps: 'fair',
   refine,
   refineAlso,
   condition: withinBound(replayed),

@@ -29,16 +29,6 @@ const small = {
   worldsMax: 20_000,
 } as const;
 
-/** The edges that the code does not take. */
-const waived = ({ applies, replies }: Record<'applies' | 'replies', number>) => ({
-  Apply: { edges: applies, why: 'a follower applies an entry only after the leader has' },
-  Return: { edges: 1, why: 'a write is acknowledged only after the leader has applied it' },
-  Reply: {
-    edges: replies,
-    why: 'a read is sent once here, and only the leader confirms a read index',
-  },
-});
-
 export const model = defineModel({
   name: 'read-consistency',
   topic: 'Replication',
@@ -75,11 +65,11 @@ export const model = defineModel({
     settled,
     settings,
   },
+  requiredSteps: 'fair',
   refine: {
     ...small,
     config: 'MCReadConsistencyRefine.cfg',
     protocol: refined(2),
-    waived: waived({ applies: 1, replies: 4 }),
   },
   refineAlso: [
     {
@@ -88,7 +78,6 @@ export const model = defineModel({
       protocol: refined(3),
       workload: writeThenRead(['strong', 'session', 'any']),
       worldsMax: 200_000,
-      waived: waived({ applies: 2, replies: 7 }),
     },
   ],
   run: {

@@ -16,6 +16,7 @@ import { soak } from './soak.ts';
 import {
   recreate,
   replace,
+  rollBack,
   sampled,
   sampledAndRecreated,
   scripted,
@@ -73,13 +74,15 @@ export const model = defineModel({
     eventsMax: 160,
     settled,
   },
-  refine: {
-    ...exhaustive,
-    config: 'MCReconcilerRefine.cfg',
-    protocol: reduced({ ...small, controllers: replayed.controllers }, replayed.controllers),
-    workload: scripted(replace),
-  },
+  requiredSteps: 'fair',
+  refine: { ...exhaustive, config: 'MCReconcilerRollback.cfg', workload: scripted(rollBack, 'b') },
   refineAlso: [
+    {
+      ...exhaustive,
+      config: 'MCReconcilerRefine.cfg',
+      protocol: reduced({ ...small, controllers: replayed.controllers }, replayed.controllers),
+      workload: scripted(replace),
+    },
     {
       ...exhaustive,
       config: 'MCReconcilerRefineCrash.cfg',

@@ -123,6 +123,8 @@ type Script = (group: Group) => readonly (readonly Operation[])[];
 
 export const replace: Script = () => [[apply('web', 1, 'a')], [apply('web', 1, 'b')]];
 
+export const rollBack: Script = () => ['a', 'b', 'a'].map((image) => [apply('web', 1, image)]);
+
 export const updateAndFail: Script = ({ pods }) => [
   [apply('web', 2, 'a')],
   pods.filter(({ ready }) => ready).length === 2 ? [apply('web', 2, 'b')] : [],
@@ -135,12 +137,14 @@ export const recreate: Script = ({ set }) => [
   set === null ? [apply('web', 1, 'a')] : [],
 ];
 
-/** For refinement: the user follows the script, and any pod may be reported ready, even after it is gone. */
-export function scripted(script: Script) {
+/** For refinement: the user follows the script, and any pod without the broken image may be reported ready, even after it is gone. */
+export function scripted(script: Script, brokenImage?: string) {
   return (world: World): readonly Event[] => {
     const group = groupOf(storeOf(world), 'web');
     const pods = revisionsOf(world).flatMap((objects) => groupOf(objects, 'web').pods);
-    const podsEver = new Map(pods.map(({ uid, ordinal }) => [uid, ordinal]));
+    const podsEver = new Map(
+      pods.filter(({ image }) => image !== brokenImage).map(({ uid, ordinal }) => [uid, ordinal]),
+    );
     return [
       ...(script(group)[editsIn(world)] ?? []).map((operation) => request(world, operation)),
       ...[...podsEver].map(([uid, ordinal]) => write('web', { kind: 'ready', ordinal, uid })),

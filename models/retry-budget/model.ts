@@ -56,6 +56,7 @@ export const model = defineModel({
     settled,
   },
   run: { protocol: () => clusterOf(real), workload: load },
+  requiredSteps: 'fair',
   refine,
   refineAlso,
   condition: accurateWithinBudget,

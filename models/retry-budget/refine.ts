@@ -37,12 +37,6 @@ const shared = {
 export const refine: RefineScopeDefinition = {
   ...shared,
   config: 'MCRetriesRefine.cfg',
-  waived: {
-    Accept: {
-      edges: 8,
-      why: 'without reordering, the first attempt is cancelled before the second arrives; MCRetriesRefineLarge covers these edges',
-    },
-  },
 };
 
 export const refineAlso: readonly RefineScopeDefinition[] = [
@@ -58,7 +52,6 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
     mapping: hedgingMapping,
     protocol: untimed({ ...replayed, ...small, servers: replayed.servers, hasNoRetries: true }),
     workload: everyCall([64]),
-    waived: { Fail: { edges: 2, why: 'the code hedges a failed attempt first, if it can pay' } },
     faults: [],
   },
   {

@@ -59,6 +59,7 @@ export const model = defineModel({
     settings,
   },
   run: { protocol: () => running, workload: anything(300) },
+  requiredSteps: 'fair',
   refine: {
     ...refine,
     config: 'MCSagaRefine.cfg',

@@ -91,6 +91,7 @@ export const model = defineModel({
     histories: 80,
     eventsMax: 50,
   },
+  requiredSteps: 'fair',
   refine: {
     config,
     protocol,

@@ -57,6 +57,7 @@ export const model = defineModel({
     survives: [['runner'], ['s1']],
     settled,
   },
+  requiredSteps: 'fair',
   refine: {
     config: 'MCOnlineSchemaChangeRefine.cfg',
     protocol: schemaEvolution({ ...nodes, servers: ['s1'], retry: [] }),
@@ -65,9 +66,6 @@ export const model = defineModel({
     faults: [],
     crashesMax: 0,
     worldsMax: 10_000,
-    waived: {
-      Change: { edges: 6, why: 'the server inserts the row once; RefineAll covers these edges' },
-    },
   },
   refineAlso: [
     unboundedScope,
@@ -82,12 +80,6 @@ export const model = defineModel({
       crashable: ['store'],
       crashesMax: 1,
       worldsMax: 20_000,
-      waived: {
-        Want: {
-          edges: 29,
-          why: 'the operator reverses the change once; RefineAll covers these edges',
-        },
-      },
     },
   ],
   run: {

@@ -48,6 +48,7 @@ export const model = defineModel({
     settled,
   },
   run: { workload: load },
+  requiredSteps: 'fair',
   refine: {
     config: 'MCMetricsPipelineRefine.cfg',
     protocol: pipelineOf('h1'),

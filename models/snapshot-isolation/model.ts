@@ -52,6 +52,7 @@ export const model = defineModel({
     survives: [['b']],
     settings,
   },
+  requiredSteps: 'fair',
   refine: {
     config: 'MCSnapshotIsolationCodeRefine.cfg',
     protocol: refined,

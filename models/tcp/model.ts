@@ -68,6 +68,7 @@ export const model = defineModel({
     eventsMax: 320,
     settled,
   },
+  requiredSteps: 'fair',
   refine: {
     config: 'MCTcpStreamRefine.cfg',
     protocol: pair,

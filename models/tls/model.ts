@@ -51,6 +51,7 @@ export const model = defineModel({
     eventsMax: 150,
     settled,
   },
+  requiredSteps: 'fair',
   refine: refined,
   refineAlso: [refinedMiddle, refinedResumed, refinedRotation],
   run: running,

@@ -67,6 +67,7 @@ export const model = defineModel({
     eventsMax: 200,
     settled,
   },
+  requiredSteps: 'fair',
   refine,
   refineAlso,
   run: {

@@ -83,6 +83,7 @@ export const model = defineModel({
     settled: settledAs(replayed),
     settings,
   },
+  requiredSteps: 'fair',
   refine: compared('Participant', refinedAlone, ['rm1', 'tm']),
   refineAlso: [
     compared('', refined),

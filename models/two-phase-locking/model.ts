@@ -63,6 +63,7 @@ export const model = defineModel({
     survives: [['b']],
     settings,
   },
+  requiredSteps: 'fair',
   refine: {
     config: 'MCTwoPhaseLockingCodeRefine.cfg',
     protocol: refined,

@@ -57,6 +57,7 @@ export const model = defineModel({
     survives: [['b']],
     settings,
   },
+  requiredSteps: 'fair',
   refine: {
     ...exhaustive,
     config: 'MCWriteAheadLogRefine.cfg',

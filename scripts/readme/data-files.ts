@@ -71,7 +71,7 @@ export function refinementFile(protocols: readonly Verified[]): string {
             allowed: counts.explained,
             'spec edges': counts.edges,
             covered: counts.realised,
-            waived: counts.excused,
+            'optional or waived': counts.excused,
           })),
       ),
     ),

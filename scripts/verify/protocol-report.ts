@@ -33,6 +33,7 @@ import {
   survivingSides,
   timedLines,
   type UntakenEdge,
+  uncoveredWords,
   verdictOfPart,
 } from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
@@ -270,7 +271,7 @@ function driveLines({ cover, walks, seconds, ...rest }: DriveResult): readonly s
       : inLines(
           [
             `spec edges covered ${fraction(cover.taken, cover.edges)}`,
-            ...(cover.excused > 0 ? [`${count(cover.excused)} waived`] : []),
+            ...uncoveredWords(cover, count).map(printable),
             ...(cover.unreached > 0 ? [`${count(cover.unreached)} never reached`] : []),
             plural(cover.worlds, 'system state'),
           ],

@@ -5,6 +5,7 @@ import {
   type ProtocolResult,
   type RefineResult,
   secondsOf,
+  uncoveredWords,
 } from '../../harness/conformance/api.ts';
 import { printable } from '../../harness/printable.ts';
 import { bracket, colors, count, duration, fraction, table } from '../command/output.ts';
@@ -65,10 +66,10 @@ export function statesOf({ check }: ProtocolResult): number {
   return check.reduce((sum, { verdict, distinct }) => sum + (verdict === 'ok' ? distinct : 0), 0);
 }
 
-/** `covered/total`. Waived edges are listed separately and do not count as covered. */
-export function edgesOf({ realised: covered, excused: waivedEdges, edges }: RefineResult): string {
-  const waived = waivedEdges === 0 ? '' : `, ${count(waivedEdges)} waived`;
-  return `${fraction(covered, edges)}${waived}`;
+/** `covered/total`. Waived and optional edges are listed separately and do not count as covered. */
+export function edgesOf(result: RefineResult): string {
+  const uncovered = uncoveredWords(result, count).map(printable);
+  return [fraction(result.realised, result.edges), ...uncovered].join(', ');
 }
 
 /** The slowest parts of all protocols, each with its amount of work and its budget. */

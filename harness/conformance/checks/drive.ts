@@ -15,6 +15,7 @@ import { shrinkAndReport } from '../explain/shrink-and-report.ts';
 import { bindWhole, type Session } from '../mapping/session.ts';
 import type { Model } from '../model/model.ts';
 import type { Edge } from '../refine/edges.ts';
+import { optionalCounts, requiredEdges } from '../refine/required-edges.ts';
 import type {
   CoverResult,
   DriveResult,
@@ -99,13 +100,15 @@ function cover(model: Model, spec: Spec, options: DriveOptions): Covered {
     onProgress: (done, total) =>
       options.onProgress?.({ done, total, unit: 'edges', detail: 'edge cover' }),
   });
-  const open = found.untaken.filter(({ action }) => waivers[action] === undefined);
+  const required = requiredEdges(session, model, found.untaken);
+  const open = required.filter(({ action }) => waivers[action] === undefined);
   const edges = [...graph.edges.values()].reduce((sum, { size }) => sum + size, 0);
   const result: CoverResult = {
     states: graph.edges.size,
     edges,
     taken: edges - found.untaken.length - found.unreached,
     excused: found.untaken.length - open.length,
+    ...optionalCounts(found.untaken, required),
     unreached: found.unreached,
     worlds: found.worlds,
     steps: found.steps,

@@ -1,6 +1,6 @@
 /**
  * Refine: an exhaustive, bounded bisimulation check between the code and its spec. Every step that the code can take in
- * the `refine` scope must be allowed as the mapped action, and the code must be able to take every step of the spec.
+ * the `refine` scope must be allowed as the mapped action, and the code must be able to take every required step.
  * Both directions are counted. Client histories are left to replay, whose runs are longer.
  */
 
@@ -16,6 +16,7 @@ import { withChecksOf } from '../model/setup-checks.ts';
 import { ArgumentEdges } from '../refine/argument-edges.ts';
 import type { Edge } from '../refine/edges.ts';
 import { type Forward, walkForward } from '../refine/forward.ts';
+import { optionalCounts, requiredEdges } from '../refine/required-edges.ts';
 import { stepCounter } from '../refine/step-accounts.ts';
 import { symmetryOf } from '../refine/symmetry.ts';
 import { sumAccounts } from '../result/accounts.ts';
@@ -66,7 +67,8 @@ export function refine(stated: Model, spec: Spec, options: RefineOptions = {}): 
   // Inferred arguments are the specification's own, so comparing them would show nothing.
   const { strict, byName } = session.mapping;
   const { comparesArguments = strict && byName === undefined } = model.refine;
-  const exact = comparesArguments ? new ArgumentEdges(session, symmetry?.twins) : undefined;
+  const isExact = comparesArguments && model.requiredSteps !== 'fair';
+  const exact = isExact ? new ArgumentEdges(session, symmetry?.twins) : undefined;
   const forward = walkForward(session, {
     symmetry,
     properties: ledger.counting(model),
@@ -86,7 +88,8 @@ export function refine(stated: Model, spec: Spec, options: RefineOptions = {}): 
   const { waived: waivers = {}, protocol, faults, crashesMax } = model.refine;
   // After an incomplete or pruned search, an uncovered edge may still be possible, so none is reported.
   const sawAll = forward.walk.complete && forward.wrong === undefined;
-  const missing = sawAll ? backward.missing : [];
+  const uncovered = sawAll ? backward.missing : [];
+  const missing = requiredEdges(session, model, uncovered);
   const open = missing.filter(({ action }) => waivers[action] === undefined);
   const failure =
     forwardFailure(session, model, forward, options) ??
@@ -103,7 +106,8 @@ export function refine(stated: Model, spec: Spec, options: RefineOptions = {}): 
     explained: forward.explained,
     edges: backward.edges,
     realised: backward.covered,
-    excused: missing.length - open.length,
+    excused: uncovered.length - open.length,
+    ...optionalCounts(uncovered, missing),
     accounts: ledger.total(),
     missing: fewOfEach(open).map((edge) => describe(session, forward, edge)),
     ...(failure === undefined ? {} : { failure }),

@@ -3,6 +3,7 @@
  * hide both rows and sections. The verdict filter uses only CSS. The name filter needs a script, so its field appears
  * only if scripts run.
  */
+import { uncoveredWords } from '../refine/scope-words.ts';
 import { type RefineResult, type Verdict, verdicts } from '../result/result.ts';
 import type { ProtocolResult } from '../result/verify-result.ts';
 import { Markup, markup } from './markup.ts';
@@ -86,10 +87,9 @@ if (find) {
 }
 </script>`);
 
-/** Waived edges are shown separately, and do not count as covered. */
-function edgesOf({ realised: covered, excused: waivedEdges, edges }: RefineResult): string {
-  const waived = waivedEdges === 0 ? '' : `, ${count(waivedEdges)} waived`;
-  return `${share(covered, edges)}${waived}`;
+/** Waived and optional edges are shown separately, and do not count as covered. */
+function edgesOf(result: RefineResult): string {
+  return [share(result.realised, result.edges), ...uncoveredWords(result, count)].join(', ');
 }
 
 function share(part: number, whole: number): string {

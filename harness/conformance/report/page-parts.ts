@@ -2,7 +2,7 @@
 
 import { scoreOf } from '../mutants/automatic/score.ts';
 import { survives } from '../mutants/outdated.ts';
-import { scopeWords } from '../refine/scope-words.ts';
+import { scopeWords, uncoveredWords } from '../refine/scope-words.ts';
 import { isAsExpected } from '../result/expectation.ts';
 import type { FuzzResult } from '../result/fuzz-result.ts';
 import type { AutomaticResult, MutantResult, MutantsResult } from '../result/mutants-result.ts';
@@ -167,7 +167,7 @@ function shares(all: readonly Share[]): Markup {
 }
 
 function refinePart(result: RefineResult, isOpen: boolean): Markup {
-  const { worlds, specStates, steps, explained, edges, excused: waived, missing } = result;
+  const { worlds, specStates, steps, explained, edges, missing } = result;
   const { remarks = [] } = result;
   const words = `${count(worlds)} worlds of the code, ${count(specStates)} states of the specification`;
   return part(
@@ -178,7 +178,7 @@ ${shares([
   { name: 'edges of the specification covered', part: result.realised, whole: edges },
 ])}
 ${(result.scopes ?? [result]).map((scope) => markup`<p>${scope.config}: ${scopeWords(scope).join('; ')}</p>`)}
-${waived === 0 ? '' : markup`<p>${count(waived)} of the edges are waived by the model.</p>`}
+${uncoveredWords(result, count).map((words) => markup`<p>Edges that the code does not take: ${words}.</p>`)}
 ${remarks.map((remark) => markup`<p class="short">${remark}</p>`)}
 ${missing.map(({ action, args, state, instead }) => markup`<p class="short">no step of the code covers ${action}${args} (${instead ?? ''})</p>${foldedText(state)}`)}`,
   );

@@ -243,10 +243,12 @@ export interface RefineResult extends Accounted {
   /** The number of steps of the code, and of those that the specification allows. */
   readonly steps: number;
   readonly explained: number;
-  /** The number of spec edges out of the visited states: in total, covered (`realised`) and waived (`excused`). */
+  /** The number of spec edges out of the visited states: in total, covered (`realised`), and waived or optional (`excused`). */
   readonly edges: number;
   readonly realised: number;
   readonly excused: number;
+  /** The uncovered edges that `requiredSteps` does not require, by action. With several scopes, each has its own. */
+  readonly optional?: Readonly<Record<string, number>>;
   /** The edges that are neither covered nor waived; at most a few for each action. */
   readonly missing: readonly MissingEdge[];
   /** Warnings that do not change the verdict, such as `@spec` tags that name no definition. */
@@ -277,8 +279,9 @@ export interface CoverResult {
   readonly states: number;
   readonly edges: number;
   readonly taken: number;
-  /** Untaken edges: those of waived actions, and those out of states that the code never reached. */
+  /** Untaken edges: those that are waived or optional, and those out of states that the code never reached. */
   readonly excused: number;
+  readonly optional?: Readonly<Record<string, number>>;
   readonly unreached: number;
   /** The number of worlds explored, and of events tried in them. */
   readonly worlds: number;

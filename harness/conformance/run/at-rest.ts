@@ -14,7 +14,8 @@ import type { Settled } from '../../simulation/settle.ts';
 import type { World } from '../../simulation/world.ts';
 import { DiagnosticError, EvaluationError } from '../../tla/diagnostic.ts';
 import { fairSuccessors, hasFairness } from '../../tla/fair-steps.ts';
-import type { Spec, Successor } from '../../tla/spec.ts';
+import type { Expr } from '../../tla/semantics/ir.ts';
+import type { Spec, State, Successor } from '../../tla/spec.ts';
 import { MappingError, ModelError, showAction } from '../mapping/dictionary.ts';
 import type { Finding } from '../mapping/finding.ts';
 import type { Session } from '../mapping/session.ts';
@@ -42,7 +43,7 @@ export function checkAtRest(
 ): Finding | 'unchecked' | undefined {
   const { world } = rest;
   if (!hasFairness(session.spec) || session.infers || !isAtRest(session, rest)) return 'unchecked';
-  const enabled = enabledFairSteps(session, world, fairness.waived ?? {});
+  const enabled = enabledFairSteps(session.spec, session.stateOf(world), fairness.waived ?? {});
   if (enabled === undefined) return 'unchecked';
   if (enabled.length === 0) return undefined;
   const external = externalActions(session, world, fairness.retransmits === true);
@@ -62,18 +63,20 @@ function isAtRest(session: Session, { end, cycle, steps, world }: Settled): bool
 }
 
 /** Undefined outside the constraints, or if the engine cannot enumerate the successors or expand the fairness. */
-function enabledFairSteps(
-  session: Session,
-  world: World,
+export function enabledFairSteps(
+  spec: Spec,
+  state: State,
   waived: object,
+  conjuncts?: readonly Expr[],
 ): readonly Successor[] | undefined {
-  const { spec } = session;
-  const state = session.stateOf(world);
   try {
     if (!spec.withinConstraints(state)) return undefined;
-    return fairSuccessors(spec, state, (action) => !Object.hasOwn(waived, action))?.filter((step) =>
-      spec.withinConstraints(step.state),
-    );
+    return fairSuccessors(
+      spec,
+      state,
+      (action) => !Object.hasOwn(waived, action),
+      conjuncts,
+    )?.filter((step) => spec.withinConstraints(step.state));
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof DiagnosticError) return undefined;
     throw error;

@@ -80,6 +80,17 @@ export function tallySpec(size: 'replay' | 'refine', options: SpecOptions = {}) 
   });
 }
 
+/** The tally with weak fairness of `actions`, for each client `c`. */
+export function fairTallySpec(size: 'replay' | 'refine', actions: string) {
+  const fair = `Spec == Init /\\ [][Next]_<<open, total>> /\\ \\A c \\in Client : WF_open(${actions})`;
+  const text = tallyConfig(size).replace('INIT Init\nNEXT Next', 'SPECIFICATION Spec');
+  return loadSpec({
+    resolver: memoryResolver({ 'Tally.tla': tallyText.replace('Few ==', () => `${fair}\nFew ==`) }),
+    specPath: 'Tally.tla',
+    config: { text, file: 'MCTally.cfg' },
+  });
+}
+
 export function tallyConfig(
   size: 'replay' | 'refine',
   { invariant = 'TotalInv', config = '' }: SpecOptions = {},

@@ -109,6 +109,7 @@ export const modelFields: Table<Model> = {
     why: required(text),
   }),
   fairness: section<FairnessRule>({ waived: textsByName, retransmits: flag }),
+  requiredSteps: oneOf(['all', 'fair']),
   messageChecks: section<MessageChecks>({
     waivedDuplicates: textsByName,
     waivedRetries: textsByName,

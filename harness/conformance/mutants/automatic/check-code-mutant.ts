@@ -81,7 +81,9 @@ export function createCodeMutantChecker(
   const difference = (mutated: Model, infected: ReadonlySet<number>) => {
     const session = bind(specs.refine, refineMapping(model), mutated.refine, caches.refine);
     const { newWorlds: newWorldsMax } = options;
-    const waived = Object.keys(model.refine.waived ?? {});
+    // A stall shows in the histories, as a fair action that is enabled at rest.
+    const waived =
+      model.requiredSteps === 'fair' ? specs.refine.steps : Object.keys(model.refine.waived ?? {});
     return explore(calls.graph, session, { infected, newWorldsMax, waived });
   };
 

@@ -32,7 +32,7 @@ export interface ExploreOptions {
   readonly infected: ReadonlySet<number>;
   /** The limit on expanded worlds that the baseline does not reach. */
   readonly newWorldsMax: number;
-  /** Actions with waived edges, which the baseline does not cover either. */
+  /** Actions whose edges may stay uncovered. */
   readonly waived: readonly string[];
 }
 

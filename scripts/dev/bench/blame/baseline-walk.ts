@@ -8,6 +8,7 @@ import {
 import { bindWhole, type Session } from '../../../../harness/conformance/mapping/session.ts';
 import { createEdgeCoverage } from '../../../../harness/conformance/refine/edges.ts';
 import { type Forward, walkForward } from '../../../../harness/conformance/refine/forward.ts';
+import { requiredEdges } from '../../../../harness/conformance/refine/required-edges.ts';
 import { symmetryOf } from '../../../../harness/conformance/refine/symmetry.ts';
 import type { Failure } from '../../../../harness/conformance/result/result.ts';
 import { loadFor } from '../../../../harness/project-paths.ts';
@@ -88,7 +89,7 @@ export function refineAgain(
   const reached = new Map([...worlds].map(([world, id]) => [session.stateOf(world), id]));
   const waivers = model.refine.waived ?? {};
   const { missing } = book.compare(spec, reached.keys(), symmetryOf(session, model.refine)?.twins);
-  const [nearest] = missing
+  const [nearest] = requiredEdges(session, model, missing)
     .filter(({ action }) => waivers[action] === undefined)
     .sort((a, b) => (reached.get(a.source) as number) - (reached.get(b.source) as number));
   if (nearest === undefined) return undefined;

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { refine, refineEvents } from '../../../../harness/conformance/checks/refine.ts';
 import type { Model } from '../../../../harness/conformance/model/model.ts';
+import { uncoveredWords } from '../../../../harness/conformance/refine/scope-words.ts';
 import { nodeInvariant, withSetup } from '../../../../harness/model-api.ts';
 import { type Server, tally } from '../tally.ts';
 import { clients, type Parts, tallyMapping, tallyModel } from '../tally-model.ts';
-import { type SpecOptions, tallySpec } from '../tally-spec.ts';
+import { fairTallySpec, type SpecOptions, tallySpec } from '../tally-spec.ts';
 
 function run(parts: Parts = {}, planted: SpecOptions = {}) {
   return refine(tallyModel(parts), tallySpec('refine', planted));
@@ -253,6 +254,42 @@ describe('a behaviour that the code does not have', () => {
       party: 'undecided',
       reason: expect.stringMatching(/no property forbids or requires.*waived: { Call: { edges: 8,/),
     });
+  });
+});
+
+describe('if only fair steps are required', () => {
+  const fairly = ({ model, ...parts }: Parts, fair: string) =>
+    refine(
+      tallyModel({ ...parts, model: { ...model, requiredSteps: 'fair' } }),
+      fairTallySpec('refine', fair),
+    );
+  const calls = tallyModel().refine.workload;
+  const byFirst = (event: object) => 'node' in event && event.node === 'c1';
+  const onlyFirst = scoped({ workload: (world) => calls(world).filter(byFirst) });
+
+  it('a step that the code omits is a note', () => {
+    const result = fairly(onlyFirst, 'Finish(c)');
+    expect(result).toMatchObject({ verdict: 'ok', missing: [] });
+    expect(result.optional).toEqual({ Call: result.edges - result.realised });
+    expect(uncoveredWords(result, String)).toEqual([`${result.excused} optional (Call)`]);
+  });
+
+  it('a fair step that the code never takes is a violation, unless its action is waived', () => {
+    expect(fairly(onlyFirst, 'Call(c)').failure?.summary).toContain(
+      'the code stalls: the fair action Call(c2) stays enabled',
+    );
+    const fairness = { waived: { Call: 'the workload ends' } };
+    expect(fairly({ model: { ...onlyFirst.model, fairness } }, 'Call(c)').verdict).toBe('ok');
+  });
+
+  it('a fair step may wait for other steps', () => {
+    const inTurn = scoped({
+      workload: (world) =>
+        calls(world).filter((event) => byFirst(event) || world.history.length > 0),
+    });
+    const result = fairly(inTurn, 'Call(c)');
+    expect(result.failure?.summary).toBeUndefined();
+    expect(result.optional?.Call).toBeGreaterThan(0);
   });
 });
 

@@ -28,7 +28,7 @@ import { parseRun, textOfRun } from '../../../../scripts/replay/failure-file.ts'
 import { failingHistory } from '../../../../study/collect/failing-runs.ts';
 import { type Client, type Planted, type Server, server, tally } from '../tally.ts';
 import { clients, tallyModel } from '../tally-model.ts';
-import { tallyConfig, tallySpec, tallyText } from '../tally-spec.ts';
+import { fairTallySpec, tallyConfig, tallySpec, tallyText } from '../tally-spec.ts';
 
 const logText = `---- MODULE Log ----
 EXTENDS Naturals
@@ -311,17 +311,7 @@ describe('compaction', () => {
 });
 
 describe('fair actions at rest', () => {
-  const fairSpec = (actions: string) => {
-    const fair = `Spec == Init /\\ [][Next]_<<open, total>> /\\ \\A c \\in Client : WF_open(${actions})`;
-    const text = tallyConfig('replay').replace('INIT Init\nNEXT Next', 'SPECIFICATION Spec');
-    return loadSpec({
-      resolver: memoryResolver({
-        'Tally.tla': tallyText.replace('Few ==', () => `${fair}\nFew ==`),
-      }),
-      specPath: 'Tally.tla',
-      config: { text, file: 'MCTally.cfg' },
-    });
-  };
+  const fairSpec = (actions: string) => fairTallySpec('replay', actions);
   /** A client that ignores the answer to its second call, and stops asking. */
   const stuck = tally(clients, {
     client: (honest) => ({

@@ -11,7 +11,7 @@ import { intern, useVocabulary } from '../values/intern.ts';
 import { fromItfTrace, toItfTrace } from '../values/itf.ts';
 import { toTlcJson } from '../values/tlc-json.ts';
 import type { Value } from '../values/value.ts';
-import type { TraceState } from './label.ts';
+import { closingStep, type TraceState } from './label.ts';
 
 export type LoadedState =
   /** One value for each variable of the specification. */
@@ -60,7 +60,8 @@ function tlcTrace(
   });
   const step = (from: number, to: number, name: string) => [state[from], { name }, state[to]];
   const action = trace.slice(1).map((taken, i) => step(i, i + 1, taken.action));
-  if (loop !== undefined) action.push(step(trace.length - 1, loop, 'Back to state'));
+  if (loop !== undefined)
+    action.push(step(trace.length - 1, loop, closingStep(spec, trace, loop)?.action ?? ''));
   return { vars: spec.variables.map(({ name }) => name), counterexample: { action, state } };
 }
 

@@ -6,6 +6,7 @@ import { sourceText } from './source-text.ts';
 import type { Falsehood } from './spec.ts';
 import type { Specification } from './specification.ts';
 import type { Span } from './syntax/ast.ts';
+import { evaluationAdvice, guardAdvice } from './syntax/javascript-advice.ts';
 import { changesOf, whole } from './trace/changes.ts';
 import { closingStep, type TraceState } from './trace/label.ts';
 import { show } from './values/print.ts';
@@ -54,10 +55,7 @@ function describeCounterexample(
   lines.push(violation.message);
   if (violation.falsehood !== undefined) lines.push(...formatFalsehood(violation.falsehood));
   if (violation.error !== undefined)
-    lines.push(
-      ...describeError(spec, violation.error),
-      ...formatBindings(violation.bindings ?? []),
-    );
+    lines.push(...describeError(spec, violation.error, violation.bindings));
   for (const disabled of violation.disabled ?? []) lines.push(...formatDisabled(disabled));
   return lines;
 }
@@ -67,7 +65,9 @@ function formatDisabled({ action, guard, tried }: DisabledAction): string[] {
   if (guard === undefined) return [`  ${action} is not enabled${ways}`];
   return [
     `  ${action} is not enabled${ways}`,
-    ...formatFalsehood(guard).map((line) => `  ${line}`),
+    ...[...formatFalsehood(guard), ...formatHint(guardAdvice(guard.text))].map(
+      (line) => `  ${line}`,
+    ),
   ];
 }
 
@@ -127,17 +127,27 @@ function formatBindings(bindings: Falsehood['bindings']): string[] {
   return where.length === 0 ? [] : [`  where  ${where.join(', ')}`];
 }
 
+function formatHint(hint: string | undefined): string[] {
+  return hint === undefined ? [] : [`   hint  ${hint}`];
+}
+
 function isLiteral(text: string): boolean {
   return /^("[^"]*"|-?\d+|TRUE|FALSE)$/.test(text);
 }
 
-/** The undefined subexpression, its position, and the call chain. */
-export function describeError(spec: Specification, error: EvaluationError): string[] {
-  if (error.span === undefined) return [];
+/** The undefined subexpression, its position, the call chain, and advice on a common slip. */
+export function describeError(
+  spec: Specification,
+  error: EvaluationError,
+  bindings: Falsehood['bindings'] = [],
+): string[] {
+  const end = [...formatBindings(bindings), ...formatHint(evaluationAdvice(error, spec.texts))];
+  if (error.span === undefined) return end;
   const text = sourceText(spec.texts)(error.span);
   return [
     `     in: ${text}`,
     `     at  ${place(error.span)}`,
     ...error.frames.map((frame) => `   from  ${frame.operator} at ${place(frame.span)}`),
+    ...end,
   ];
 }

@@ -16,7 +16,7 @@ import { counterexampleOf } from './counterexample.ts';
 import type { CodeChange, Script } from './data.ts';
 import { definitionOf } from './definitions.ts';
 import { evaluationText, thrownText } from './error-text.ts';
-import { refusal } from './false-conjuncts.ts';
+import { whyNotEnabled } from './false-conjuncts.ts';
 import { keySteps, runPlayback } from './frames.ts';
 import { worstOf } from './observe.ts';
 import { type Recording, recordingOf } from './playback.ts';
@@ -156,7 +156,7 @@ function shownOutcome(
 function disabledText(disabled: readonly DisabledAction[]): string {
   return disabled
     .flatMap(({ action, guard }) =>
-      guard ? `${action}: ${plainText(refusal(guard, action))}` : [],
+      guard ? `${action}: ${plainText(whyNotEnabled(guard, action))}` : [],
     )
     .join('\n');
 }

@@ -1,6 +1,7 @@
 /** Explains briefly why the specification does not allow a step, with the offending value. */
 import { placesApart } from '../../harness/conformance/mapping/difference.ts';
 import type { Falsehood } from '../../harness/tla/spec.ts';
+import { guardAdvice } from '../../harness/tla/syntax/javascript-advice.ts';
 import { show } from '../../harness/tla/values/print.ts';
 import { code, value, type Words } from './words.ts';
 
@@ -30,6 +31,12 @@ export function refusal(falsehood: Falsehood, action: string): Words {
   if (text.startsWith('UNCHANGED'))
     return [value(text), ', but the code changes it to ', value(show(left.value))];
   return [value(text), ' is false, as ', value(left.text), ' is ', value(show(left.value))];
+}
+
+/** The false guard of an action in a reader's module, with advice if it was meant as an assignment. */
+export function whyNotEnabled(guard: Falsehood, action: string): Words {
+  const advice = guardAdvice(guard.text);
+  return [...refusal(guard, action), ...(advice === undefined ? [] : [`; ${advice}`])];
 }
 
 /** The engine cuts a long argument short. Half a value explains nothing, so it is left out. */

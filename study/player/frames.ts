@@ -21,10 +21,11 @@ import { passageOf } from './passages.ts';
 import type { Drawing, Frame, Pair, Playback } from './playback.ts';
 import type { Play } from './player.ts';
 import { runOn } from './run-on.ts';
-import { occasionOf, sentenceOf } from './sentences.ts';
+import { exceptionSentence, occasionOf, sentenceOf } from './sentences.ts';
 import { nodeTable, stateTables } from './state-tables.ts';
 import { actionsAt } from './step-actions.ts';
 import { lampsAt, verdictOf } from './verdicts.ts';
+import type { Words } from './words.ts';
 
 /**
  * The steps in which the specification moves, something fails, or a client or the network sees something. The steps
@@ -110,7 +111,7 @@ export function framesOf(
     );
     return {
       cluster: clusterAt(since < 0 ? index - 1 : since, index),
-      sentence: sentenceOf(step, run.steps[causeOf(run.steps, stops, stop) ?? -1], model.lesson),
+      sentence: sentenceAt(play, stops, stop),
       occasion: occasionOf(step),
       pairs,
       alone: pairs.length > 0 ? undefined : ran.at(-1),
@@ -139,6 +140,15 @@ export function framesOf(
         : undefined,
     };
   };
+}
+
+function sentenceAt({ run, model }: Play, stops: readonly number[], stop: number): Words {
+  const step = run.steps[stops[stop] ?? 0] as Applied;
+  const { found } = run;
+  const hasThrown = found?.kind === 'exception' && found.thrower === 'implementation';
+  return hasThrown && step.ignored && step === run.steps.at(-1)
+    ? exceptionSentence(step, model.lesson)
+    : sentenceOf(step, run.steps[causeOf(run.steps, stops, stop) ?? -1], model.lesson);
 }
 
 /** The correct code's world and picture at each stop. `later` is its last world, if it has run on. */

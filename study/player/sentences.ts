@@ -26,6 +26,16 @@ export function sentenceOf(
   return [...words, ...(ignored && !cut ? [', and ignores it'] : []), ...end];
 }
 
+/** The step at which a program threw, which has no node and no effects. */
+export function exceptionSentence({ event }: Applied, lesson?: Lesson): Words {
+  const node = 'node' in event ? event.node : '';
+  return [
+    ...mainClause({ event, node, effects: [] }, lesson),
+    ', and ',
+    strong('throws an exception'),
+  ];
+}
+
 function mainClause(
   { event, node, effects }: Pick<Applied, 'event' | 'node' | 'effects'>,
   lesson: Lesson | undefined,

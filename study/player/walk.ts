@@ -14,7 +14,7 @@ import { changesIn } from './changes.ts';
 import { named } from './counterexample.ts';
 import type { ProtocolData } from './data.ts';
 import { evaluationText, thrownText } from './error-text.ts';
-import { refusal } from './false-conjuncts.ts';
+import { whyNotEnabled } from './false-conjuncts.ts';
 import { falseInvariants } from './observe.ts';
 import type { Lamp, Verdict } from './playback.ts';
 import type { Player } from './player.ts';
@@ -248,6 +248,6 @@ function disabledIn(
     next && orError(() => explainDeadlock(next, sceneOf(specification, row, row, 'current')));
   const enabled = new Set(steps.map(({ action }) => action));
   return (Array.isArray(all) ? all : []).flatMap(({ action, guard }) =>
-    guard === undefined || enabled.has(action) ? [] : { action, why: refusal(guard, action) },
+    guard === undefined || enabled.has(action) ? [] : { action, why: whyNotEnabled(guard, action) },
   );
 }

@@ -2,17 +2,21 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { replay } from '../../harness/conformance/checks/replay.ts';
 import { loadCompiler } from '../../harness/conformance/mutants/patch.ts';
 import { grammarFiles } from '../../harness/files.ts';
 import { check } from '../../harness/tla/check.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import { labFolder } from '../../scripts/new/lab-files.ts';
 import { compileModules } from '../../study/collect/compiled-modules.ts';
+import { collectLab } from '../../study/collect/lab-data.ts';
 import { ideas } from '../../study/page/ideas.ts';
 import { renderMarkdown, renderReadme } from '../../study/page/markdown.ts';
 import { codeMarkup } from '../../study/page/text.ts';
 import { lockData } from '../../study/page/tla-guide.ts';
 import { alignmentOf, type StepFacts } from '../../study/player/alignment.ts';
 import { changesIn } from '../../study/player/changes.ts';
+import { shownFailure } from '../../study/player/check-edits.ts';
 import { otherSideOf, readPatches } from '../../study/player/edits.ts';
 import { createPlayer } from '../../study/player/player.ts';
 import { readSequence } from '../../study/player/sequence.ts';
@@ -213,4 +217,19 @@ test('what only `run` and `soak` import stays out of the page', async () => {
   const modules = await compileModules('model.ts', (file) => files[file], await loadCompiler());
   expect([...modules.keys()]).toEqual(['model.ts', 'mapping.ts']);
   expect(modules.get('model.ts')).toContain('{ run: 7 }');
+});
+
+test('a step in which a handler throws is captioned so', async () => {
+  await loadGrammar(grammarFiles);
+  const lab = labFolder('lab-counter');
+  const { file, check: model } = lab.stages.find((stage) => stage.file.endsWith('.ts'))!;
+  const draft = lab.files.get(file)!.replace(/onAdd\(.*\{/, '$& throw new Error("no");');
+  const data = await collectLab({ ...lab, files: new Map(lab.files).set(file, draft) });
+  const player = createPlayer({ ...data, model }, () => import('../../harness/model-api.ts'));
+  const built = await player.model();
+  const { failure } = replay(built, player.spec(built.replay.config), { seed: 1, histories: 3 });
+  const { recording } = await shownFailure(player, failure!);
+  expect(plainText(recording!.frames.at(-1)!.sentence)).toMatch(
+    /^server receives Add from \w+, and throws an exception$/,
+  );
 });

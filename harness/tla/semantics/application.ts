@@ -2,7 +2,6 @@
 
 import { unreachable } from '../diagnostic.ts';
 import type { Expression, Span } from '../syntax/ast.ts';
-import { commonMistake } from '../syntax/precedence.ts';
 import { strings } from '../values/infinite-set.ts';
 import { booleanSet } from '../values/make.ts';
 import type { Value } from '../values/value.ts';
@@ -53,13 +52,7 @@ const builtinConstants: ReadonlyMap<string, Value> = new Map<string, Value>([
 export function lookUp(name: string, span: Span, context: Context): Entity | undefined {
   const entity = context.scope.find(name);
   if (entity === undefined) {
-    report(
-      context,
-      'TLA201',
-      `${describeName(name)} is not defined`,
-      span,
-      commonMistake(name) ?? hintFor(name, context),
-    );
+    report(context, 'TLA201', `${describeName(name)} is not defined`, span, hintFor(name, context));
     return undefined;
   }
   if ('order' in entity && entity.kind !== 'substitutionEntity' && entity.order > context.order) {

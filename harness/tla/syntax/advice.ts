@@ -43,14 +43,7 @@ function commonMistake(before: readonly Token[]): Advice | undefined {
   return undefined;
 }
 
-const borrowedOperators: readonly (readonly [RegExp, hint: string])[] = [
-  [/^!=/, '"not equal" is written # or /='],
-  [/^==/, '== defines; equality is written ='],
-  [/^[+-]=/, "a new value is written as in x' = x + 1"],
-  [/^'\w+'/, 'a string is written in double quotes'],
-];
-
-/** An operator of another language among the last tokens, in the body of a definition. */
+/** The place of `!=` or `==` among the last tokens of a body. javascript-advice.ts adds the hint. */
 function borrowedOperator(source: Source, tokens: readonly Token[]): Advice | undefined {
   const definitions = tokens.some(({ text }) => text === 'LET' || text === 'DEFINE');
   const first = tokens.findIndex(({ text }) => text === '==');
@@ -59,9 +52,8 @@ function borrowedOperator(source: Source, tokens: readonly Token[]): Advice | un
     const line = source.masked.slice(source.lineStart(source.lineOf(at.start)), at.start);
     const mayDefine = definitions || i === first || /^\s*\w+\s*(\(.*\))?\s*$/.test(line);
     if (at.text === '==' && mayDefine) continue;
-    const rest = source.masked.slice(at.start, at.start + 80);
-    const [, hint] = borrowedOperators.find(([pattern]) => pattern.test(rest)) ?? [];
-    if (hint !== undefined) return { at, message: unexpectedly(tokens, i), hint };
+    if (/^[!=]=/.test(source.masked.slice(at.start, at.start + 2)))
+      return { at, message: unexpectedly(tokens, i), hint: undefined };
   }
   return undefined;
 }
@@ -113,12 +105,10 @@ function describe({ text }: Token): string {
   return `${text} (U+${code.toString(16).toUpperCase().padStart(4, '0')})`;
 }
 
-/** Hints for syntax borrowed from PlusCal or other languages. */
+/** Hints for the parts of TLA+ that are often misunderstood. */
 function confusion(source: Source, found: Token, last: Token | undefined): string | undefined {
   const following = tokenAt(source.masked, found.end);
   if (last?.text === 'EXCEPT') return 'each replacement begins with !, as in ![1] = 2';
-  if (found.text === '!') return 'negation is written ~';
-  if (found.text === '==') return '== defines; equality is written =';
   if (following?.text === '==' && startsLine(source, found)) {
     return 'a definition may not start to the right of the bullets of the junction list before it';
   }
@@ -126,7 +116,6 @@ function confusion(source: Source, found: Token, last: Token | undefined): strin
     return 'inside a junction list, put [] on a line of its own, to the left of the bullets';
   }
   if (found.text === '"') return 'a string ends on the line on which it begins';
-  if (found.text === ';') return 'only PlusCal has ;';
   if (last !== undefined && areOperands(last, found))
     return 'is an operator missing between the two?';
   return undefined;

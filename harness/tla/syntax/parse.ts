@@ -9,6 +9,7 @@ import { type Concrete, concreteTree } from './concrete.ts';
 import type { Context } from './context.ts';
 import { expression } from './expressions.ts';
 import { type Grammar, grammar, readTree } from './grammar.ts';
+import { withSyntaxAdvice } from './javascript-advice.ts';
 import { reportDepth } from './limits.ts';
 import { expandTabs, findModules, reportInvalidCharacter, type Segment } from './mask.ts';
 import { Source } from './source.ts';
@@ -40,8 +41,9 @@ export function parse(text: string, file: string): ParseResult {
     const source = index === 0 ? first : new Source(file, expanded);
     const module = parseModule(known, source, segment);
     if (module !== undefined && source.diagnostics.length === 0) modules.push(module);
-    if (index === 0) diagnostics = source.diagnostics;
-    else ignored.push(...source.diagnostics);
+    const advised = withSyntaxAdvice(source.diagnostics, segment.masked);
+    if (index === 0) diagnostics = advised;
+    else ignored.push(...advised);
   });
   return { modules, diagnostics, ignored };
 }

@@ -102,16 +102,8 @@ function reportConflict(source: Source, left: Pending, right: Pending, same: boo
     ? `${symbol} is not associative: the order of evaluation is ambiguous`
     : `${symbol} and ${right.operator.symbol} have a precedence conflict: neither binds tighter`;
   const { line } = source.span(left.start, left.end);
-  const hint =
-    commonMistake(source.masked.slice(left.start, right.end)) ??
-    `the first one is at line ${line}, column ${source.columnOf(left.start)}; add parentheses`;
+  const hint = `the first one is at line ${line}, column ${source.columnOf(left.start)}; add parentheses`;
   source.report('TLA110', right.start, right.end, message, hint);
-}
-
-/** `&&` and `||` bind tighter than comparisons. Users who write them almost always mean `/\` and `\/`. */
-export function commonMistake(text: string): string | undefined {
-  if (text.includes('&&')) return 'and is written /\\';
-  return text.includes('||') ? 'or is written \\/' : undefined;
 }
 
 function reduce(source: Source, operands: Operand[], pending: Pending[]): void {

@@ -44,7 +44,7 @@ describe('a syntax error', () => {
     ['A = 1', 'a definition is written =='],
     ['A == x != y', '"not equal" is written # or /='],
     ['A == !x', 'negation is written ~'],
-    ['A == x ; y', 'only PlusCal has ;'],
+    ['A == x ; y', 'only PlusCal has ; between statements: conditions are joined by /\\'],
     ['A == IF x THEN y', 'a THEN has no ELSE yet'],
     ['A == LET x == 1', 'a LET has no IN yet'],
     ['A == x y', 'is an operator missing between the two?'],

@@ -212,7 +212,7 @@ type OtherField =
   | ('evidence' | 'mutants' | 'mutationScore' | 'equivalents' | 'config' | 'constants')
   | ('protocol' | 'options' | 'workload' | 'isRare' | 'histories' | 'eventsMax' | 'variation')
   | ('settleEventsMax' | 'crashesMax' | 'crashable' | 'downMax' | 'isRecovering' | 'mayCrash')
-  | ('diskFaultsMax' | 'survivors' | 'ticksMax')
+  | ('diskFaultsMax' | 'survivors' | 'ticksMax' | 'requiredSteps')
   | ('build' | 'extended' | 'waived' | 'exactInputs' | 'uncheckedOptions' | 'keptOptions');
 
 // A new field does not compile until it has an account, and so a row, or is listed above.

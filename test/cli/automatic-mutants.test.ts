@@ -26,6 +26,13 @@ test('a mutant of a definition that no configuration uses says so', async () => 
   ]);
 });
 
+test('--only that matches no mutant is an error, since nothing would be checked', async () => {
+  await own.create('tally');
+  const { exitCode, error } = await automatic('--only', 'Misspelt');
+  expect(exitCode).toBe(64);
+  expect(error).toContain('has no mutant whose key contains "Misspelt"');
+});
+
 test('a mutant of the specification that recurses without end is killed', async () => {
   await own.create(
     'tally',

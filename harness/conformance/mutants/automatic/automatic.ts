@@ -121,7 +121,7 @@ export async function mutateAutomatically(
   const elapsed = () => (clock() - begun) / 1000;
   const compiler = await loadCompiler();
   const all = [...codeOf(options, compiler), ...specOf(options)];
-  const ordered = inSampleOrder(chosen(all, options), seed).slice(0, options.budget);
+  const ordered = inSampleOrder(chosen(all, model, options.only), seed).slice(0, options.budget);
   const sample = inShare(ordered, options.share);
   const failures: Failure[] = [];
   const context = createContext(model, options, compiler, (failure) => failures.push(failure));
@@ -193,10 +193,13 @@ function specOf({ spec, side }: AutomaticOptions): readonly Sided[] {
   );
 }
 
-function chosen(all: readonly Sided[], { only }: AutomaticOptions): readonly Sided[] {
+function chosen(all: readonly Sided[], { name }: Model, only?: string): readonly Sided[] {
   if (only === undefined) return all;
-  const exact = all.filter(({ key }) => key === only);
-  return exact.length > 0 ? exact : all.filter(({ key }) => key.includes(only));
+  const similar = all.filter(({ key }) => key.includes(only));
+  if (similar.length === 0)
+    throw new InvalidModelError(name, [`has no mutant whose key contains ${JSON.stringify(only)}`]);
+  const exact = similar.filter(({ key }) => key === only);
+  return exact.length > 0 ? exact : similar;
 }
 
 function typeInput(batch: readonly Sided[], { host, files }: AutomaticOptions) {

@@ -210,8 +210,6 @@ describe('automatic mutants', () => {
   });
 
   it('that do not compile are stillborn', async () => {
-    const result = await run({ only: 'call: { ...client, id, busy: true }, effects' });
-    expect(result.mutants.every(({ status }) => status !== 'survived')).toBe(true);
     const typed = await run({ only: 'handle: source, last => last, source' });
     expect(typed.mutants.map(({ status }) => status)).toEqual(['stillborn']);
     expect(typed.mutants[0]?.reason).toContain('is not assignable');
@@ -232,11 +230,8 @@ describe('automatic mutants', () => {
   it('that do not terminate time out', async () => {
     const find = 'const last = state.last.get(source);';
     const replace = `let left = 3;\n  while (left > 0) left -= 1;\n  ${find}`;
-    const endless = await run({ host: planted(find, replace), only: 'left -= 1 => ' });
-    const arithmetic = await run({ host: planted(find, replace), only: 'handle: -= => +=' });
-    expect(endless.mutants.length + arithmetic.mutants.length).toBeGreaterThan(0);
-    for (const { status } of [...endless.mutants, ...arithmetic.mutants])
-      expect(status).toBe('timed out');
+    const { mutants } = await run({ host: planted(find, replace), only: 'handle: -= => +=' });
+    expect(mutants.map(({ status }) => status)).toEqual(['timed out']);
   });
 
   it('do not time out in a long loop that the unmutated code has too', async () => {

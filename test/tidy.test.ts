@@ -157,14 +157,14 @@ const cases: readonly Case[] = [
     title: `files have at most ${linesMax} lines`,
     rule: fileSizes,
     planted: {
-      'harness/tla/big.ts': '//\n'.repeat(linesMax + 1),
+      'harness/tla/big.ts': 'f(); //\n'.repeat(linesMax + 1),
       'specs/lamp/Lamp.tla': '\n'.repeat(linesMax + 1),
     },
     findings: [
       `harness/tla/big.ts: ${linesMax + 1} lines, more than ${linesMax}`,
       `specs/lamp/Lamp.tla: ${linesMax + 1} lines, more than ${linesMax}`,
     ],
-    clean: { 'harness/tla/big.ts': '//\n'.repeat(linesMax) },
+    clean: { 'harness/tla/big.ts': '/**\n * a\n */\n  // b\nf();\n'.repeat(linesMax) },
   },
   {
     title: 'file names are kebab-case',

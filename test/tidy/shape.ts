@@ -4,9 +4,12 @@ import { type Finding, filesLike, lineAt, type Tree } from './tree.ts';
 
 export const linesMax = 400;
 
+/** Lines that hold only a comment of TypeScript, which do not count. */
+const commentLines = /^ *(\/\/.*|\/\*\*(?:(?!\*\/)[^])*\*\/)\n/gm;
+
 export function fileSizes(tree: Tree): readonly Finding[] {
   return filesLike(tree, /^(?!test\/.*\/recorded\/).*\.(ts|js|tla)$/)
-    .map(([path, text]) => ({ path, lines: text.split('\n').length - 1 }))
+    .map(([path, text]) => ({ path, lines: text.replace(commentLines, '').split('\n').length - 1 }))
     .filter(({ lines }) => lines > linesMax)
     .map(({ path, lines }) => ({ path, message: `${lines} lines, more than ${linesMax}` }));
 }

@@ -40,6 +40,7 @@ export interface Connection {
 
 /** How to start a system and talk to it. Members whose result is `unknown` may be asynchronous. */
 export interface System {
+  /** The names of the system's servers. */
   readonly nodes: readonly string[];
   /** The names of the workloads that `invoke` implements. Default: all. */
   readonly workloads?: readonly string[];

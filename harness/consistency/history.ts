@@ -134,7 +134,9 @@ export interface Impossible {
  * };
  */
 export interface SequentialObject<State = unknown, Input = unknown, Output = unknown> {
+  /** The name in reports. */
   readonly name: string;
+  /** The state before the first operation. */
   readonly initial: State;
   /**
    * All possible results of `input` in `state`. The checker passes `observed`, so an object with too many results to

@@ -4,7 +4,9 @@ import type { Address } from './connection.ts';
 import type { FileCalls } from './file-calls.ts';
 
 export interface Configuration {
+  /** The protocol, with the same options on every node. */
   readonly protocol: Protocol;
+  /** The node to run, one of the protocol's `nodes`. */
   readonly self: NodeId;
   /** The node's data folder. It is created if needed, locked until `close`, and refused if it belongs to another node. */
   readonly folder: string;
@@ -32,8 +34,8 @@ export interface Configuration {
    */
   readonly departures?: (message: Envelope) => readonly number[];
   /**
-   * Whether a message may be lost, duplicated and reordered. If so, it is sent as a datagram where possible
-   * (datagram.ts). Default: false.
+   * Whether a message may be lost, duplicated and reordered. If so, it is sent as a datagram where possible.
+   * Default: false.
    */
   readonly isDatagram?: (message: Envelope) => boolean;
   /** The node has stopped itself. */
@@ -46,7 +48,8 @@ export interface Configuration {
   readonly haltsOnBadMessage?: boolean;
   /** Disables compaction, so that all records can be read later. */
   readonly keepsRecords?: boolean;
-  /** Writes a journal of the node's steps. See journal.ts. */
+  /** Writes a journal of the node's steps. */
   readonly keepsJournal?: boolean;
+  /** Replaces the calls to the file system, so that a test can make them fail. */
   readonly calls?: FileCalls;
 }

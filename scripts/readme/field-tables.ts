@@ -86,6 +86,7 @@ function commentOf(node: { getJsDocs(): readonly JSDoc[] }): string {
 function rowsOf(members: readonly Node[], prefix: string): readonly (readonly string[])[] {
   return members.flatMap((member) => {
     if (!Node.isPropertySignature(member) && !Node.isMethodSignature(member)) return [];
+    if (member.getJsDocs().some((doc) => doc.getText().includes('@internal'))) return [];
     const name = prefix + member.getName();
     const type = Node.isPropertySignature(member) ? member.getTypeNodeOrThrow() : undefined;
     const nested = (Node.isIntersectionTypeNode(type) ? type.getTypeNodes() : [type]).find(

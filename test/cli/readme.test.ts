@@ -64,6 +64,13 @@ test('the edit in the README causes the failure that it shows', async () => {
   expect(failure?.scene).toBeDefined();
 });
 
+test("the README's action and function are those of the files that it links to", () => {
+  const excerpts = [...readme.matchAll(/\]\((\S+)\).*:\n\n```(?:tla|ts)\n([^`]*)```/g)];
+  expect(excerpts).toHaveLength(2);
+  for (const [, file = '', code = ''] of excerpts)
+    expect(readFileSync(join(root, file), 'utf8')).toContain(code);
+});
+
 test("the README's cache fails with the report that it shows", async () => {
   const [, code = '', shown = ''] = /```js\n(.*?)```.*?```text\n(.*?)\n```/s.exec(readme) ?? [];
   const own = new OwnFolder();

@@ -5,7 +5,7 @@ import { type Finding, filesLike, lineAt, type Tree } from './tree.ts';
 export const linesMax = 400;
 
 /** Lines that hold only a comment of TypeScript, which do not count. */
-const commentLines = /^ *(\/\/.*|\/\*\*(?:(?!\*\/)[^])*\*\/)\n/gm;
+const commentLines = /^ *(\/\/.*|\/\*\*(?:(?!\*\/)[\s\S])*\*\/)\n/gm;
 
 export function fileSizes(tree: Tree): readonly Finding[] {
   return filesLike(tree, /^(?!test\/.*\/recorded\/).*\.(ts|js|tla)$/)

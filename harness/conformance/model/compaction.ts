@@ -22,6 +22,7 @@ export interface CompactionRule {
   readonly normalise: (state: any, node: NodeId) => unknown;
   /** The same for each effect of `start`. Default: the effects must be equal. */
   readonly normaliseEffect?: (effect: Effect) => unknown;
+  /** Why the states may differ in what `normalise` removes. */
   readonly why: string;
 }
 

@@ -20,6 +20,7 @@ export interface Mutant {
   readonly source: string;
   /** One sentence on what a client loses. The study site shows it. */
   readonly harm?: string;
+  /** The patches that put the bug into the code. */
   readonly code?: readonly CodePatch[];
   /**
    * A hint that speeds up the search: the name of a scenario that exposes the bug, the number of a history of the default
@@ -28,8 +29,13 @@ export interface Mutant {
   readonly shownBy?: string | number;
   /** The name of a scenario in which the bug does its harm. Only the study site reads it. */
   readonly demonstration?: string;
-  /** A configuration in specs/<protocol>/ in which the engine, and TLC, must find the violation `killedBy`. */
-  readonly spec?: { readonly config: string; readonly killedBy: string };
+  /** The same bug in the specification, where the engine and TLC must find it. */
+  readonly spec?: {
+    /** A configuration in specs/<protocol>/ that has the bug. */
+    readonly config: string;
+    /** The invariant or property that it must violate. */
+    readonly killedBy: string;
+  };
 }
 
 /**

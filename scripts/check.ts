@@ -11,7 +11,7 @@ import {
   withExpectation,
 } from '../harness/conformance/api.ts';
 import { moduleFolders } from '../harness/files.ts';
-import { ineffectiveFlags, workerCount } from './check/check-input.ts';
+import { hasCheckpoints, ineffectiveFlags, workerCount } from './check/check-input.ts';
 import type { CheckOptions } from './check/check-options.ts';
 import { checkFileOrTool } from './check/check-tool.ts';
 import { countsOf, updateExpected } from './check/update-expected.ts';
@@ -51,7 +51,12 @@ export async function check(
   }
   if (isWatched === true) {
     const words = process.argv.slice(2).filter((word) => word !== '--watch');
-    return watch(words, await foldersOf(argument, options));
+    // A change ends the running search, and makes its checkpoint useless.
+    const isFile = specFile(argument) !== undefined && hasCheckpoints(options);
+    return watch(
+      [...words, ...(isFile ? ['-checkpoint', '0'] : [])],
+      await foldersOf(argument, options),
+    );
   }
   const file = specFile(argument);
   if (file !== undefined) {

@@ -1,6 +1,7 @@
 /** What the command line uses of the TLA+ engine. The package does not export this entry. */
 
-export { type CheckOutcome, type Counterexample, type CheckOptions, check } from './check.ts';
+export { type CheckOptions, check, checkStepwise } from './check.ts';
+export type { CheckOutcome, Counterexample } from './outcomes.ts';
 export { compileProgram } from './compile/program.ts';
 export { parseConfig } from './config/config.ts';
 export type { ConfigValue } from './config/entries.ts';
@@ -13,8 +14,19 @@ export {
   type Diagnostic,
   IncompleteError,
 } from './diagnostic.ts';
+export { SearchStore } from './disk/search-store.ts';
+export {
+  type Checkpoint,
+  CheckpointError,
+  checkpointVersion,
+  type LogName,
+  logNames,
+  type Storage,
+  StorageError,
+} from './disk/storage.ts';
+export type { Stepwise } from './explore/stepwise.ts';
 export { type LoadedSpec, loadSpec } from './engine.ts';
-export type { SearchProgress, SearchResult } from './explore/breadth-first.ts';
+export type { SearchProgress, SearchResult } from './explore/search-result.ts';
 export type { Memory } from './explore/limits.ts';
 export { locateError } from './explore/locate.ts';
 export { variableOrder } from './explore/variable-order.ts';

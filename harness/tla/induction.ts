@@ -3,8 +3,9 @@
  * specification. In that of `Inv /\ Next => Inv'`, every state that satisfies Inv is initial, so a counterexample has
  * two states.
  */
-import { type CheckOptions, type CheckOutcome, check } from './check.ts';
+import { type CheckOptions, check } from './check.ts';
 import { enumerationOf } from './enumeration.ts';
+import type { CheckOutcome } from './outcomes.ts';
 import { qualified } from './qualified-verdict.ts';
 import type { Expr } from './semantics/ir.ts';
 import type { NamedFormula, Specification } from './specification.ts';

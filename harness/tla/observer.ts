@@ -1,5 +1,5 @@
 /** Callbacks for a caller that reports the phases of a check while it runs. */
-import type { SearchProgress, SearchResult } from './explore/breadth-first.ts';
+import type { SearchProgress, SearchResult } from './explore/search-result.ts';
 import type { Definition } from './semantics/ir.ts';
 import type { Specification } from './specification.ts';
 

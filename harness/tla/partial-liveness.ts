@@ -3,9 +3,10 @@
  * lasso in a part is a behaviour of the specification, because ENABLED is evaluated and not read off the edges. A part
  * without such a lasso proves nothing.
  */
-import type { Checkpoints, SearchResult } from './explore/breadth-first.ts';
+import type { Pauses } from './explore/breadth-first.ts';
 import { FoundSteps } from './explore/found-steps.ts';
 import { OverLimit } from './explore/limits.ts';
+import type { SearchResult } from './explore/search-result.ts';
 import { StateTable } from './explore/state-table.ts';
 import {
   type LivenessFinding,
@@ -21,7 +22,7 @@ import type { LivenessPlan } from './temporal/liveness.ts';
 export const limitAllowance = 1.1;
 
 /**
- * A checkpoint examines the first eighth of the expanded states, and each part is three times the previous one. So all
+ * A pause examines the first eighth of the expanded states, and each part is three times the previous one. So all
  * parts together are at most 3/16 of the complete graph. States are counted, not seconds, so that a run is reproducible.
  */
 const lag = 8;
@@ -37,7 +38,6 @@ export class PartialLiveness {
   private readonly spec: Specification;
   private readonly plan: LivenessPlan;
   private readonly options: LivenessOptions;
-  private size = firstSize;
   private behaviours: (readonly Int32Array[])[] = [];
   private pending = 0;
   private batchSize = 1;
@@ -49,14 +49,18 @@ export class PartialLiveness {
   }
 
   /** For a breadth-first search, which a counterexample ends. */
-  checkpoints(recorded: Pick<Searched, 'steps' | 'recording'>): Checkpoints {
-    const reach: Checkpoints['reach'] = (found) => {
-      this.check({ ...found, ...recorded, prefix: this.size }, this.options);
-      if (this.finding?.loop !== undefined) throw new OverLimit();
-      this.size *= growth;
-      return lag * this.size;
+  pauses(recorded: Pick<Searched, 'steps' | 'recording'>): Pauses {
+    return {
+      from(expanded) {
+        let pause = lag * firstSize;
+        while (pause < expanded) pause *= growth;
+        return pause;
+      },
+      reach: (found, expanded) => {
+        this.check({ ...found, ...recorded, prefix: expanded / lag }, this.options);
+        if (this.finding?.loop !== undefined) throw new OverLimit();
+      },
     };
-    return { first: lag * firstSize, reach };
   }
 
   /** The counterexample of a search that ended early. If time or memory is limited, smaller parts come first. */

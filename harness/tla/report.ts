@@ -1,7 +1,8 @@
 /** Formats the outcome of a check for users: the trace with each state's changes, and why the property is false. */
-import type { CheckOutcome, Counterexample } from './check.ts';
+
 import type { EvaluationError } from './diagnostic.ts';
 import type { DisabledAction } from './explore/deadlock.ts';
+import type { CheckOutcome, Counterexample } from './outcomes.ts';
 import { sourceText } from './source-text.ts';
 import type { Falsehood } from './spec.ts';
 import type { Specification } from './specification.ts';

@@ -3,7 +3,7 @@
  * property at that moment, and trace validation relies on it: `[](TLCGet("queue") > 0 \/ AtEndOfLog)`. The engine
  * evaluates them after the search, so it looks the values up here.
  */
-import type { SearchProgress } from './explore/breadth-first.ts';
+import type { SearchProgress } from './explore/search-result.ts';
 import { IntList } from './explore/state-table.ts';
 import type { Value } from './values/value.ts';
 

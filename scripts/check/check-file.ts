@@ -18,10 +18,23 @@ import { bracket, command, count, plain, print, printJson } from '../command/out
 import { progressUnless } from '../command/progress.ts';
 import { searchLine } from '../command/search-line.ts';
 import type { AdjustedConfig } from '../engine/adjusted-config.ts';
-import { type EngineInput, type EngineRun, filesOfInput, runFile } from '../engine/engine.ts';
+import {
+  type EngineInput,
+  type EngineRun,
+  filesOfInput,
+  runFile,
+  runLong,
+} from '../engine/engine.ts';
 import { filesWith } from '../engine/spec-files.ts';
 import { readSpecText, shortPath } from '../repository.ts';
-import { type CheckInput, engineOptions, inputOf, reproduce } from './check-input.ts';
+import {
+  type CheckInput,
+  continuation,
+  engineOptions,
+  hasCheckpoints,
+  inputOf,
+  reproduce,
+} from './check-input.ts';
 import type { CheckOptions } from './check-options.ts';
 import { behaviourWriter, lineWriter, refuseOutputs, writeFiles } from './check-outputs.ts';
 import { judgeTraceFile } from './check-trace.ts';
@@ -41,39 +54,58 @@ export async function checkFile(
   const settings = engineOptions(options);
   if (options.loadTrace !== undefined) return judgeTraceFile(input, options.loadTrace, options);
   const line = progressUnless(tool !== undefined || options.json, `check ${input.config.file}`);
-  const run = await runFile(input, {
+  const engine = {
     ...settings,
     ...behavioursOf(options),
     host: { ...filesWith(options), print: printerOf(options, tool) },
     observer: tool,
     onProgress: line.update,
     interruptible: true,
-  });
+  };
+  const run = await (hasCheckpoints(options)
+    ? runLong(input, engine, options.tlc?.checkpoints ?? {})
+    : runFile(input, engine));
   line.clear();
   const { late, refused } = writeFiles(run, options);
   const pluscal = pluscalOf(run, input, options);
   const skipsAlgorithm =
     pluscal.length > 0 && 'outcome' in run && run.specification.init === undefined;
   const all = [...remarks, ...late, ...pluscal];
-  const result = withRefused(
-    resultOf(run, { remarks: all, isEmpty: isEmpty || skipsAlgorithm }, options),
-    refused,
-  );
-  if (tool !== undefined) return tool.finish(run, result);
+  const folder = 'outcome' in run ? run.checkpoint : undefined;
+  const checkpoint = folder && {
+    folder: shortPath(resolve(folder)),
+    command: continuation(spec, options, folder),
+  };
+  const result = {
+    ...withRefused(
+      resultOf(run, { remarks: all, isEmpty: isEmpty || skipsAlgorithm }, options),
+      refused,
+    ),
+    ...(checkpoint && { checkpoint }),
+  };
+  const resume = checkpoint
+    ? `Continue from the checkpoint with:\n${checkpoint.command}`
+    : undefined;
+  if (tool !== undefined)
+    return tool.finish(run, {
+      ...result,
+      remarks: [...(result.remarks ?? []), resume ?? []].flat(),
+    });
   // TLC 1.7.4 reads neither Toolbox models nor CONFIG sections.
   const isForTlc =
     options.inductive === undefined && !/\.(launch|tla)( |$)/.test(input.config.file);
   const first = adjusted === undefined ? '' : '. Save the configuration below, and run';
-  const larger = isForTlc
-    ? `  TLC keeps its states on disk, and can check larger models${first}:\n  ${largerModels(spec, options)}`
-    : undefined;
+  const larger =
+    isForTlc && resume === undefined
+      ? `  TLC keeps all of its states on disk, and can check larger models${first}:\n  ${largerModels(spec, options)}`
+      : undefined;
   if (options.json === true) printJson(result);
   else report(run, result, input.config.file, larger);
   if (isEmpty && pluscal.length === 0 && options.json !== true)
     print('  nothing to check: the module has no Spec, no Init and Next, and no ASSUME');
   if (options.json !== true && result.exitCode !== exitCodes.ok) {
     if (adjusted !== undefined && options.inductive === undefined) printAdjusted(adjusted);
-    print(reproduce(spec, options));
+    print(resume ?? reproduce(spec, options));
   }
   return result.exitCode;
 }
@@ -97,7 +129,8 @@ function pluscalOf(
 
 /** Where PrintT writes to. */
 function printerOf({ json, tlc }: CheckOptions, tool?: ToolReport): (text: string) => void {
-  if (tlc?.userFile !== undefined) return lineWriter(tlc.userFile);
+  if (tlc?.userFile !== undefined)
+    return lineWriter(tlc.userFile, tlc.checkpoints?.recover !== undefined);
   if (tool !== undefined) return tool.print;
   return json === true ? () => undefined : (text) => print(plain(text));
 }

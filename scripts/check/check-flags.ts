@@ -6,6 +6,7 @@
 
 import { behaviour, counterexample, printedValues, stateGraph } from '../command/output-kinds.ts';
 import { refuseForeign } from '../command/owned-path.ts';
+import type { CheckpointFlags } from '../engine/long-search.ts';
 import { type FlagName, type Read, type TypedFlag, wordsOf } from '../tlc/tlc-flags.ts';
 
 /** A file in TLC's format. */
@@ -34,6 +35,8 @@ export interface TlcExtras {
   readonly levelMax?: number;
   readonly defersLiveness?: true;
   readonly noWarnings?: true;
+  /** They apply only to a breadth-first search of a file, so their flags are in `idle` too. */
+  readonly checkpoints?: CheckpointFlags;
   /** The given flags that have no effect. */
   readonly idle: readonly FlagName[];
   /** The flags behind the other fields, for the command that reproduces the run. */
@@ -130,7 +133,19 @@ export function forCheck(read: Read): {
       idle.push(flag.name);
     }
   }
-  return { words: [...words, ...own], extras: { files: [], ...parts, idle, typed } };
+  return {
+    words: [...words, ...own],
+    extras: { files: [], ...parts, ...checkpointsOf(flags), idle, typed },
+  };
+}
+
+export const checkpointFlags: readonly FlagName[] = ['-metadir', '-recover', '-checkpoint'];
+
+function checkpointsOf(flags: readonly TypedFlag[]): Part {
+  const given = flags
+    .filter(({ name }) => checkpointFlags.includes(name))
+    .map(({ name, value }) => [name.slice(1), name === '-checkpoint' ? Number(value) : value]);
+  return given.length === 0 ? {} : { checkpoints: Object.fromEntries(given) };
 }
 
 /** The equivalent option of `check`; undefined if there is none. */

@@ -15,6 +15,7 @@ import { type AdjustedConfig, adjustConfig, namedInvariants } from '../engine/ad
 import { findConfig } from '../engine/config-source.ts';
 import { type EngineInput, type EngineOptions, filesOfInput } from '../engine/engine.ts';
 import { shortPath } from '../repository.ts';
+import { checkpointFlags } from './check-flags.ts';
 import type { CheckOptions } from './check-options.ts';
 
 export interface CheckInput {
@@ -37,7 +38,10 @@ export function inputOf(spec: string, options: CheckOptions): CheckInput {
   const invariants = invariantsOf(options);
   const found = source.input === undefined ? behaviourOf(spec, options) : undefined;
   if (found !== undefined) refuseMissing(spec, found, constants, source.remarks);
-  const idle = [...ineffectiveFlags(options), ...ineffectiveLibraries(options)];
+  const idle = [
+    ...ineffectiveFlags(options, hasCheckpoints(options)),
+    ...ineffectiveLibraries(options),
+  ];
   const remarks = [...(found?.remarks ?? []), ...source.remarks, ...idle];
   const input: EngineInput = {
     specPath: spec,
@@ -115,15 +119,25 @@ function inductionOf(options: CheckOptions): Pick<EngineOptions, 'induction' | '
 }
 
 /**
- * Remarks on flags that are accepted only for compatibility: `-fpmem and -metadir have no effect
+ * Remarks on flags that are accepted only for compatibility: `-fpmem and -gzip have no effect
  * here`.
  */
-export function ineffectiveFlags({ tlc }: CheckOptions): readonly string[] {
-  const idle = tlc?.idle ?? [];
+export function ineffectiveFlags(
+  { tlc }: CheckOptions,
+  usesCheckpoints = false,
+): readonly string[] {
+  const idle = (tlc?.idle ?? []).filter(
+    (flag) => !(usesCheckpoints && checkpointFlags.includes(flag)),
+  );
   if (idle.length === 0) return [];
   const last = idle.slice(-2).join(' and ');
   const all = [...idle.slice(0, -2), last].join(', ');
   return [`${all} ${idle.length === 1 ? 'has' : 'have'} no effect here`];
+}
+
+/** Only a breadth-first search of the reachable states has them. */
+export function hasCheckpoints({ simulate, dfs, inductive, loadTrace }: CheckOptions): boolean {
+  return simulate !== true && dfs !== true && inductive === undefined && loadTrace === undefined;
 }
 
 function ineffectiveLibraries({ library = [] }: CheckOptions): readonly string[] {
@@ -234,7 +248,7 @@ export function engineOptions(options: CheckOptions): EngineOptions {
  * The command that reproduces the run, without the flags that affect neither the result nor the
  * output files.
  */
-export function reproduce(spec: string, options: CheckOptions): string {
+export function reproduce(spec: string, options: CheckOptions, ...more: string[]): string {
   const words: string[] = [];
   if (options.config !== undefined) words.push('--config', shortPath(resolve(options.config)));
   for (const each of options.const ?? []) words.push('--const', each);
@@ -258,7 +272,20 @@ export function reproduce(spec: string, options: CheckOptions): string {
   ] as const)
     if (file !== undefined) words.push(flag, file);
   words.push(...(options.tlc?.typed ?? []));
-  return command('npx', 'lockstep', 'check', shortPath(spec), ...words);
+  return command('npx', 'lockstep', 'check', shortPath(spec), ...words, ...more);
+}
+
+/** The command that continues from a checkpoint. It omits the limits that would stop it at once. */
+export function continuation(spec: string, options: CheckOptions, folder: string): string {
+  const { states: _, depth: __, workers, tlc, ...others } = options;
+  const minutes = tlc?.checkpoints?.checkpoint;
+  return reproduce(
+    spec,
+    { ...others, ...(tlc && { tlc }) },
+    ...(workers === undefined ? [] : ['--workers', workers]),
+    ...(minutes === undefined ? [] : ['-checkpoint', String(minutes)]),
+    ...['-recover', shortPath(resolve(folder))],
+  );
 }
 
 /** Whether a TLC flag in the command already implies this option. */

@@ -144,8 +144,8 @@ export function behaviourWriter(
   };
 }
 
-/** Lines for the file of -userFile. */
-export function lineWriter(file: string): (line: string) => void {
-  writeOwned(file, '', printedValues);
+/** Lines for the file of -userFile. A resumed search appends to those that it has written. */
+export function lineWriter(file: string, appends: boolean): (line: string) => void {
+  if (!appends) writeOwned(file, '', printedValues);
   return (line) => appendFileSync(file, `${line}\n`);
 }

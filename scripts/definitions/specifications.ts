@@ -115,7 +115,11 @@ function withModes(command: Command): Command {
     .option('--states <n>', 'stop after n distinct states', natural)
     .option('--depth <n>', 'stop at this depth', natural)
     .option('--seconds <n>', 'stop after n seconds', natural)
-    .option('--memory <mb>', 'stop soon after the process exceeds this much memory', natural)
+    .option(
+      '--memory <mb>',
+      'move the states to disk near this much memory, and stop beyond it',
+      natural,
+    )
     .option('--dfs', 'search depth-first, to --depth (default: 100)')
     .option('--simulate', 'simulate random behaviours of --depth states (default: 100)')
     .option('--count <n>', 'with --simulate: number of behaviours (default: 1000)', natural)

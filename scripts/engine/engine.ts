@@ -33,6 +33,7 @@ import { library, rootModule, shortPath } from '../repository.ts';
 import { withModule, withoutDeadlock } from './adjusted-config.ts';
 import { readConfig } from './config-section.ts';
 import { before, interrupted, tooLate, untilInterrupted } from './deadline.ts';
+import { type CheckpointFlags, type Ending, searchLong } from './long-search.ts';
 import { memory } from './memory.ts';
 import { withThreads } from './search-threads.ts';
 import { specFiles } from './spec-files.ts';
@@ -69,6 +70,8 @@ export type EngineRun =
        * The run was terminated during an evaluation, so the specification must not be used again.
        */
       readonly isStopped?: true;
+      /** The folder of a checkpoint from which the search can continue. */
+      readonly checkpoint?: string | undefined;
     }
   | {
       readonly diagnostics: readonly Diagnostic[];
@@ -115,32 +118,67 @@ export async function loadFile(
 
 /** Like `runFile`, with any file resolver. The grammar must be loaded. */
 export function runTexts(files: SpecificationFiles, options: EngineOptions): EngineRun {
+  try {
+    const { specification, all, seconds, runOf } = prepared(files, options);
+    const { induction } = options;
+    const guarded = options.interruptible === true ? untilInterrupted : before;
+    return runOf(
+      guarded(seconds, () =>
+        induction ? checkInductive(specification, induction, all) : check(specification, all),
+      ),
+    );
+  } catch (error) {
+    if (!(error instanceof DiagnosticError)) throw error;
+    return unreadable(error, files.resolver);
+  }
+}
+
+/**
+ * Like `runFile`, for a breadth-first search with checkpoints and states on disk. SIGINT and
+ * SIGTERM stop it. Throws CommandError.
+ */
+export async function runLong(
+  input: EngineInput,
+  options: EngineOptions,
+  flags: CheckpointFlags,
+): Promise<EngineRun> {
+  await loadGrammar(grammarFiles);
+  const files = filesOfInput(input, options.libraries ?? []);
+  try {
+    const { specification, all, seconds, runOf } = prepared(files, options);
+    const defaultFolder = join(dirname(input.specPath), 'states');
+    const settings = { ...flags, defaultFolder, config: input.config.text, seconds };
+    const { ending, remarks, checkpoint } = await searchLong(specification, all, settings);
+    const run = runOf(ending);
+    const { outcome } = run;
+    const more = remarks.length > 0 && { remarks: [...(outcome.remarks ?? []), ...remarks] };
+    return { ...run, outcome: { ...outcome, ...more }, checkpoint };
+  } catch (error) {
+    if (!(error instanceof DiagnosticError)) throw error;
+    return unreadable(error, files.resolver);
+  }
+}
+
+/** Loads the specification. `seconds`: when V8 terminates the check. Throws DiagnosticError. */
+function prepared(files: SpecificationFiles, options: EngineOptions) {
   const reached = { distinct: 0, generated: 0, depth: 0 };
   const start = performance.now();
   const host = { ...engineHost, ...options.host };
-  try {
-    const { workers = 1 } = options;
-    const parallel = workers > 1 ? withThreads(files, { workers }) : undefined;
-    const threads = parallel && { threads: parallel.threads };
-    const specification = loadSpecification(parallel?.files ?? files);
-    const onProgress = ({ distinct, generated, depth, queue }: SearchProgress): void => {
-      Object.assign(reached, { distinct, generated, depth });
-      const detail = `${count(distinct)} distinct, depth ${depth}, ${count(queue)} queued`;
-      options.onProgress?.({ done: generated, unit: 'states', detail });
-    };
-    const { secondsMax, induction } = options;
-    const all = { memory, ...options, ...threads, host, onProgress };
-    const allowance = specification.liveness.length > 0 ? limitAllowance : 1;
-    const guarded = options.interruptible === true ? untilInterrupted : before;
-    const found = guarded(
-      secondsMax === undefined ? undefined : secondsMax * allowance + graceSeconds,
-      () => (induction ? checkInductive(specification, induction, all) : check(specification, all)),
-    );
-    if (found !== tooLate && found !== interrupted) return { specification, outcome: found };
+  const { workers = 1, secondsMax } = options;
+  const parallel = workers > 1 ? withThreads(files, { workers }) : undefined;
+  const threads = parallel && { threads: parallel.threads };
+  const specification = loadSpecification(parallel?.files ?? files);
+  const onProgress = ({ distinct, generated, depth, queue }: SearchProgress): void => {
+    Object.assign(reached, { distinct, generated, depth });
+    const detail = `${count(distinct)} distinct, depth ${depth}, ${count(queue)} queued`;
+    options.onProgress?.({ done: generated, unit: 'states', detail });
+  };
+  const runOf = (ending: Ending): Extract<EngineRun, { outcome: CheckOutcome }> => {
+    if (ending !== tooLate && ending !== interrupted) return { specification, outcome: ending };
     leaveBrokenStream();
     const seconds = (performance.now() - start) / 1000;
     const how =
-      found === interrupted
+      ending === interrupted
         ? {
             exitCode: exitCodes.interrupted,
             limit: 'interrupted: the counts show how far the search got',
@@ -151,10 +189,11 @@ export function runTexts(files: SpecificationFiles, options: EngineOptions): Eng
           };
     const outcome = { ...unfinished(specification), ...reached, seconds, ...how };
     return { specification, outcome, isStopped: true };
-  } catch (error) {
-    if (!(error instanceof DiagnosticError)) throw error;
-    return unreadable(error, files.resolver);
-  }
+  };
+  const all: CheckOptions = { memory, ...options, ...threads, host, onProgress };
+  const allowance = specification.liveness.length > 0 ? limitAllowance : 1;
+  const seconds = secondsMax === undefined ? undefined : secondsMax * allowance + graceSeconds;
+  return { specification, all, seconds, runOf };
 }
 
 /**

@@ -41,7 +41,7 @@ export function channelOf(port: MessagePort): Channel {
 /** Load the specification from the returned files, and check it with the returned threads. */
 export function withThreads(
   { resolver, specPath, config, constants, keepsTranslation }: SpecificationFiles,
-  settings: Omit<Threads, 'connect'>,
+  settings: Omit<Threads, 'connect' | 'dismiss'>,
 ): { readonly files: SpecificationFiles; readonly threads: Threads } {
   const given = {
     specPath,
@@ -64,10 +64,15 @@ export function withThreads(
     threadOf(thread).postMessage(connection, [port2]);
     return channelOf(port1);
   };
-  return { files: { ...given, resolver: recording }, threads: { ...settings, connect } };
+  return { files: { ...given, resolver: recording }, threads: { ...settings, connect, dismiss } };
 }
 
 const running = new Map<number, Worker>();
+
+function dismiss(): void {
+  for (const worker of running.values()) void worker.terminate();
+  running.clear();
+}
 
 function threadOf(number: number): Worker {
   const known = running.get(number);
@@ -79,7 +84,11 @@ function threadOf(number: number): Worker {
     resourceLimits: { stackSizeMb: 1 },
   });
   // The search does the batches of a dead thread itself, and reports one that never started.
-  worker.on('error', () => undefined).on('exit', () => running.delete(number));
+  worker
+    .on('error', () => undefined)
+    .on('exit', () => {
+      if (running.get(number) === worker) running.delete(number);
+    });
   worker.unref();
   running.set(number, worker);
   return worker;

@@ -22,7 +22,7 @@ const simulationSettings = /^(file|num|stats|sched)=/;
 /** The flags of release 1.7.4, followed by those of later releases. */
 const table = {
   '-aril': { takes: 'number' },
-  '-checkpoint': { takes: 'number' },
+  '-checkpoint': { takes: 'share' },
   '-cleanup': {},
   '-config': { takes: 'file' },
   '-continue': {},

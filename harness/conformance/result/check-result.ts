@@ -2,7 +2,7 @@
  * Converts the model checker's outcome to the plain result that is printed, cached and drawn: names, counts, the
  * counterexample and its source locations.
  */
-import type { CheckOutcome } from '../../tla/check.ts';
+import type { CheckOutcome } from '../../tla/outcomes.ts';
 import { describeOutcome } from '../../tla/report.ts';
 import type { Specification } from '../../tla/specification.ts';
 import type { Span } from '../../tla/syntax/ast.ts';

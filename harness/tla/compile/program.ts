@@ -54,6 +54,8 @@ export interface Program {
   readonly source: string;
   /** With `coverage`: each action guard, and how often it was evaluated and was true. */
   guardCounts(): readonly GuardCount[];
+  /** The numbers behind `guardCounts`, for a checkpoint. */
+  readonly counters: number[];
 }
 
 export interface GuardCount {
@@ -314,6 +316,7 @@ class ProgramBuilder implements Builder {
       next,
       ...made,
       labels: this.emission.labels,
+      counters: this.counts,
       guardCounts: () =>
         this.guards.map((guard, i) => ({
           guard,

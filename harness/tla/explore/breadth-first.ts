@@ -4,10 +4,20 @@
  * on every step. The first violation ends the search, so its trace is a shortest one.
  */
 import type { Program } from '../compile/program.ts';
-import { type EvaluationError, evaluationFailure, IncompleteError } from '../diagnostic.ts';
+import { evaluationFailure, IncompleteError } from '../diagnostic.ts';
+import type { Position } from '../disk/storage.ts';
 import type { FoundSteps } from './found-steps.ts';
 import { type Limits, limitBehind, limitsOf, OverLimit, overLimit } from './limits.ts';
+import { type Parents, traceTo } from './parents.ts';
+import type {
+  FoundViolation,
+  Phase,
+  SearchProgress,
+  SearchResult,
+  SearchViolation,
+} from './search-result.ts';
 import { IntList, type StateTable } from './state-table.ts';
+import { completed, type Stepwise } from './stepwise.ts';
 
 /** The indices of a program's entries. State predicates read the next-state registers. */
 export interface SearchPlan {
@@ -38,53 +48,34 @@ export interface SearchResources {
   readonly onExpanded?: (() => void) | undefined;
   /** Polled before each state, because the specification may end the search. */
   readonly isOver?: () => boolean;
-  readonly checkpoints?: Checkpoints | undefined;
+  readonly pauses?: Pauses | undefined;
+  readonly keeper?: SearchKeeper | undefined;
+}
+
+/** Keeps a search in files (disk/search-store.ts). */
+export interface SearchKeeper {
+  /** Called first. Returns true if it has restored the search from a checkpoint. */
+  attach(search: BreadthFirstSearch): boolean;
+  /** Called from time to time, between two states. */
+  mark(position: Position): void;
+  /** Called before the limit on memory is checked. It may replace `table` and `parents`. */
+  makeRoom(): void;
 }
 
 /** Pauses of a search, each after a number of expanded states. */
-export interface Checkpoints {
-  readonly first: number;
-  /** Returns the number for the next pause, or throws OverLimit to end the search. */
-  readonly reach: (found: Pick<SearchResult, 'table' | 'initialStates' | 'bytes'>) => number;
+export interface Pauses {
+  /** The first pause that is not before this number. */
+  readonly from: (expanded: number) => number;
+  /** Throws OverLimit to end the search. */
+  readonly reach: (
+    found: Pick<SearchResult, 'table' | 'initialStates' | 'bytes'>,
+    expanded: number,
+  ) => void;
 }
 
 export interface NamedEntry {
   readonly name: string;
   readonly entry: number;
-}
-
-/** The phase in which an evaluation error occurred. */
-/** `outside`: checking an invariant on a state that the constraints exclude. */
-export type Phase = 'initial' | 'step' | 'constraint' | 'invariant' | 'outside' | 'property';
-
-export interface SearchProgress {
-  readonly distinct: number;
-  readonly generated: number;
-  /** The level of the state that is being expanded. */
-  readonly depth: number;
-  /** The level of the deepest state found, where that is not `depth`. */
-  readonly diameter?: number;
-  readonly queue: number;
-  readonly seconds: number;
-}
-
-export type SearchViolation =
-  | { readonly kind: 'invariant' | 'initialProperty'; readonly name: string }
-  | { readonly kind: 'actionProperty'; readonly name: string }
-  | { readonly kind: 'deadlock' }
-  | {
-      readonly kind: 'evaluation';
-      readonly error: EvaluationError;
-      readonly phase: Phase;
-      /** At the initial states; there is no state before `target`. */
-      readonly atStart: boolean;
-      readonly target: Int32Array;
-    };
-
-/** A violation with its trace: rows of codes from an initial state. */
-export interface FoundViolation {
-  readonly violation: SearchViolation;
-  readonly trace: readonly Int32Array[];
 }
 
 export interface SearchOptions extends Limits {
@@ -93,30 +84,10 @@ export interface SearchOptions extends Limits {
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
 }
 
-export interface SearchResult {
-  readonly distinct: number;
-  readonly generated: number;
-  readonly depth: number;
-  /** Why the search ended before all states were seen; undefined if it did not. */
-  readonly limit: string | undefined;
-  /** The first violation, with rows of codes from an initial state to it. */
-  readonly violation: SearchViolation | undefined;
-  readonly trace: readonly Int32Array[];
-  /** All violations, in order of discovery. */
-  readonly violations: readonly FoundViolation[];
-  readonly queue: number;
-  readonly table: StateTable;
-  /** How many of the first rows are initial states. */
-  readonly initialStates: number;
-  /** How often each label of the program was taken, by label; the last entry counts steps without a name. */
-  readonly taken: readonly number[];
-  /** How many of those steps reached a new state. */
-  readonly fresh: readonly number[];
-  readonly bytes: number;
-}
-
 /** The number of states expanded between two reads of the clock. */
 const stride = 1024;
+/** The number of states in one step of a sequential search. */
+const stepSize = 256;
 
 class Stop {
   readonly violation: SearchViolation;
@@ -133,15 +104,27 @@ export function searchBreadthFirst(
   resources: SearchResources,
   options: SearchOptions,
 ): SearchResult {
+  return completed(searchStepwise(plan, resources, options));
+}
+
+export function searchStepwise(
+  plan: SearchPlan,
+  resources: SearchResources,
+  options: SearchOptions,
+): Stepwise<SearchResult> {
   const search = new BreadthFirstSearch(plan, resources, options);
-  return search.run(() => search.expand(Number.POSITIVE_INFINITY));
+  return search.run(function* () {
+    while (!search.isDone()) yield search.expand(search.parent + stepSize);
+  });
 }
 
 /** The state of one search. A parallel search takes the same steps, with successors that other threads computed. */
 export class BreadthFirstSearch {
   readonly taken: number[];
-  /** A parallel search replaces it between two states, when its workers start. */
+  readonly violations: FoundViolation[] = [];
+  /** It is replaced when the workers of a parallel search start, and when the states move to disk. */
   table: StateTable;
+  parents: Parents = new IntList();
   generated = 0;
   /** The row that is being expanded. Between two states, the next one. */
   parent = -1;
@@ -149,13 +132,11 @@ export class BreadthFirstSearch {
   /** The first row of the next level. */
   levelEnd = Number.POSITIVE_INFINITY;
   /** The row before which the search pauses next, or -1. */
-  checkpoint: number;
+  pause: number;
   private readonly plan: SearchPlan;
   private readonly resources: SearchResources;
   private readonly options: SearchOptions;
-  private readonly parents = new IntList();
   private readonly fresh: number[];
-  private readonly violations: FoundViolation[] = [];
   private readonly failing: ReturnType<typeof predicatesOf>['failing'];
   private readonly checkLimits: ReturnType<typeof limitsOf>;
   private readonly milliseconds: () => number;
@@ -168,28 +149,24 @@ export class BreadthFirstSearch {
     this.resources = resources;
     this.table = resources.table;
     this.options = options;
-    this.checkpoint = resources.checkpoints?.first ?? -1;
+    this.pause = resources.pauses?.from(0) ?? -1;
     this.taken = new Array<number>(plan.program.labels.length + 1).fill(0);
     this.fresh = [...this.taken];
     this.failing = predicatesOf(plan.program).failing;
     const start = resources.clock();
     this.milliseconds = () => resources.clock() - start;
-    this.checkLimits = limitsOf(options, () => this.bytes(), this.milliseconds);
+    this.checkLimits = limitsOf(options, () => this.bytesToKeep(), this.milliseconds);
     resources.watch?.(() => this.progress());
   }
 
   /** Generates the initial states, calls `expandAll` for the rest, and turns what either throws into the result. */
-  run(expandAll: () => void): SearchResult {
-    const { plan, table } = this;
+  *run(expandAll: () => Stepwise<void>): Stepwise<SearchResult> {
     try {
-      plan.program.sink = () => this.accept(-1);
-      (plan.program.entries[plan.initial] as () => void)();
+      if (this.resources.keeper?.attach(this) !== true) this.generateInitial();
       this.phase = 'step';
-      this.levelEnd = table.size;
-      this.initialStates = table.size;
-      this.depth = table.size > 0 ? 1 : 0;
-      this.parent = 0;
-      expandAll();
+      this.mark();
+      yield* expandAll();
+      if (this.resources.isOver?.() !== true) this.mark();
       return this.finish(undefined);
     } catch (error) {
       if (error instanceof Stop)
@@ -199,13 +176,25 @@ export class BreadthFirstSearch {
     }
   }
 
+  /** Continues a search whose states and parents have been restored. */
+  resumeAt(position: Position): void {
+    this.generated = position.generated;
+    this.depth = position.depth;
+    this.levelEnd = position.levelEnd;
+    this.initialStates = position.initialStates;
+    Object.assign(this.taken, position.taken);
+    Object.assign(this.fresh, position.fresh);
+    Object.assign(this.plan.program.counters, position.guards);
+    this.pause = this.resources.pauses?.from(position.expanded) ?? -1;
+    this.skipTo(position.expanded);
+  }
+
   isDone(): boolean {
     return this.parent >= this.table.size || this.resources.isOver?.() === true;
   }
 
   /** Expands the rows before `end`, including those that it adds. */
   expand(end: number): void {
-    const { table } = this;
     const { program, next, checkDeadlock } = this.plan;
     const { steps, onExpanded } = this.resources;
     const run = program.entries[next] as () => void;
@@ -213,7 +202,7 @@ export class BreadthFirstSearch {
     for (; this.parent < end && !this.isDone(); this.parent++) {
       this.beforeState();
       if (this.parent % stride === 0) this.poll();
-      program.load(table.chunkOf(this.parent), table.offsetOf(this.parent));
+      program.load(this.table.chunkOf(this.parent), this.table.offsetOf(this.parent));
       this.dequeued = this.parent + 1;
       steps?.begin();
       const before = this.generated;
@@ -226,24 +215,26 @@ export class BreadthFirstSearch {
   /** Starts a new level if the next row is in one. Throws OverLimit at the limits on depth and states. */
   beforeState(): void {
     const { depthMax, statesMax } = this.options;
-    if (this.parent === this.checkpoint) {
+    if (this.parent === this.pause) {
       const found = { table: this.table, initialStates: this.initialStates, bytes: this.bytes() };
-      this.checkpoint = this.resources.checkpoints?.reach(found) ?? -1;
+      this.resources.pauses?.reach(found, this.parent);
+      this.pause = this.resources.pauses?.from(this.parent + 1) ?? -1;
     }
     if (this.parent === this.levelEnd) {
-      this.levelEnd = this.table.size;
       if (depthMax !== undefined && this.depth >= depthMax)
-        throw new OverLimit(`the depth limit of ${depthMax} was reached`);
+        this.stopAt(`the depth limit of ${depthMax} was reached`);
+      this.levelEnd = this.table.size;
       this.depth++;
     }
     if (statesMax !== undefined && this.table.size > statesMax)
-      throw new OverLimit(`the limit of ${statesMax} states was reached`);
+      this.stopAt(`the limit of ${statesMax} states was reached`);
   }
 
   /** Reports the progress. Throws OverLimit at the limits on time and memory. */
   poll(): void {
-    const reached = overLimit(this.bytes(), this.options, this.milliseconds());
+    const reached = overLimit(this.bytesToKeep(), this.options, this.milliseconds());
     if (reached !== undefined) throw new OverLimit(reached);
+    this.mark();
     this.options.onProgress?.(this.progress());
   }
 
@@ -259,6 +250,35 @@ export class BreadthFirstSearch {
     this.dequeued = end;
   }
 
+  private generateInitial(): void {
+    const { program, initial } = this.plan;
+    program.sink = () => this.accept(-1);
+    (program.entries[initial] as () => void)();
+    this.levelEnd = this.table.size;
+    this.initialStates = this.table.size;
+    this.depth = this.table.size > 0 ? 1 : 0;
+    this.parent = 0;
+  }
+
+  private mark(): void {
+    this.resources.keeper?.mark({
+      distinct: this.table.size,
+      generated: this.generated,
+      expanded: this.parent,
+      depth: this.depth,
+      levelEnd: this.levelEnd,
+      initialStates: this.initialStates,
+      taken: this.taken.slice(),
+      fresh: this.fresh.slice(),
+      guards: this.plan.program.counters.slice(),
+    });
+  }
+
+  private stopAt(limit: string): never {
+    this.mark();
+    throw new OverLimit(limit);
+  }
+
   private readonly onStep = (label: number): void => {
     const slot = label < 0 ? this.taken.length - 1 : label;
     this.taken[slot] = (this.taken[slot] as number) + 1;
@@ -267,10 +287,10 @@ export class BreadthFirstSearch {
 
   /** Handles the state in the program's `next`. `slot` is -1 for an initial state. */
   private accept(slot: number): void {
+    this.checkLimits(++this.generated);
     const { plan, table, failing } = this;
     const { invariants, constraints, actionConstraints, actionProperties } = plan;
     const isStep = slot >= 0;
-    this.checkLimits(++this.generated);
     const outerPhase = this.phase;
     this.phase = 'constraint';
     const inModel =
@@ -320,6 +340,11 @@ export class BreadthFirstSearch {
 
   private bytes(): number {
     return this.table.bytes + this.parents.bytes + (this.resources.steps?.bytes ?? 0);
+  }
+
+  private bytesToKeep(): number {
+    this.resources.keeper?.makeRoom();
+    return this.bytes();
   }
 
   private progress(): SearchProgress {
@@ -372,18 +397,4 @@ export function predicatesOf(program: Program): {
       return undefined;
     },
   };
-}
-
-function traceTo(
-  table: StateTable,
-  parents: IntList,
-  row: number,
-  last: Int32Array | undefined,
-): Int32Array[] {
-  const trace: Int32Array[] = last === undefined ? [] : [last];
-  for (let at = row; at >= 0; at = parents.at(at)) {
-    const offset = table.offsetOf(at);
-    trace.push(table.chunkOf(at).slice(offset, offset + table.width));
-  }
-  return trace.reverse();
 }

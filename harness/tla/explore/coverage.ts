@@ -12,7 +12,7 @@ import { resolveOverride } from '../semantics/override.ts';
 import { sourceText } from '../source-text.ts';
 import type { Specification } from '../specification.ts';
 import type { Span } from '../syntax/ast.ts';
-import type { SearchResult } from './breadth-first.ts';
+import type { SearchResult } from './search-result.ts';
 import type { StateTable } from './state-table.ts';
 
 export interface ActionCoverage {

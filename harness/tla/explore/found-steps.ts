@@ -9,8 +9,8 @@ export interface Digraph {
 
 /** Each state's first edge is a self-loop, because every behaviour may stutter. There are no parallel edges. */
 export class FoundSteps {
-  private readonly starts = new IntList();
-  private readonly targets = new IntList();
+  readonly starts = new IntList();
+  readonly targets = new IntList();
   /** The last state that has an edge to this one: many actions may lead from one state to another. */
   private seenFrom = new Int32Array(1 << 12).fill(-1);
   private state = -1;

@@ -15,6 +15,8 @@ export interface Memory {
   readonly used: () => number;
   /** Returns advice if the heap is so full that the process would soon be killed. */
   readonly isFull: () => string | undefined;
+  /** Collects garbage, and waits a moment at most until the process holds only this many bytes. */
+  readonly release?: (bytes: number) => void;
 }
 
 /** The limit that is reached, if any, with `bytes` in tables after `milliseconds`. */

@@ -8,7 +8,7 @@ import type { NamedEntry, SearchPlan } from './breadth-first.ts';
 
 export interface PlannedSearch extends SearchPlan {
   /** The predicates of `_POSSIBLE` that have not been true yet; the search removes the others. */
-  readonly unwitnessed: ReadonlySet<NamedFormula>;
+  readonly unwitnessed: Set<NamedFormula>;
 }
 
 /**

@@ -7,17 +7,19 @@
 import { evaluationFailure } from '../diagnostic.ts';
 import { seededRandom } from '../modules/host.ts';
 import {
-  type FoundViolation,
-  type Phase,
   predicatesOf,
   type SearchOptions,
   type SearchPlan,
-  type SearchProgress,
   type SearchResources,
-  type SearchResult,
-  type SearchViolation,
 } from './breadth-first.ts';
 import { limitBehind, limitsOf, OverLimit, overLimit } from './limits.ts';
+import type {
+  FoundViolation,
+  Phase,
+  SearchProgress,
+  SearchResult,
+  SearchViolation,
+} from './search-result.ts';
 
 export interface SimulationOptions {
   /** The number of behaviours. Default: 1000. */

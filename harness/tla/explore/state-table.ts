@@ -96,8 +96,8 @@ export class StateTable {
     return true;
   }
 
-  /** Adds all rows to `other` in order, and frees them. This table must not be used afterwards. */
-  moveTo(other: StateTable): void {
+  /** Adds all rows to `other` in order. */
+  copyTo(other: StateTable): void {
     const codes = new Int32Array(this.width);
     for (let row = 0; row < this.count; row++) {
       const chunk = this.chunkOf(row);
@@ -105,6 +105,10 @@ export class StateTable {
       for (let i = 0; i < codes.length; i++) codes[i] = chunk[offset + i] as number;
       other.add(codes);
     }
+  }
+
+  /** Frees the rows. The table must not be used afterwards. */
+  clear(): void {
     this.chunks.length = 0;
     this.slots = this.allocate(0);
   }

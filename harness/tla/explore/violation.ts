@@ -14,11 +14,11 @@ import { sourceText } from '../source-text.ts';
 import type { Falsehood } from '../spec.ts';
 import type { NamedFormula, Specification } from '../specification.ts';
 import type { Span } from '../syntax/ast.ts';
-import type { FoundViolation, SearchViolation } from './breadth-first.ts';
 import { type DisabledAction, explainDeadlock } from './deadlock.ts';
 import { explainFalse } from './explain.ts';
 import { type LocatedError, locateError } from './locate.ts';
 import type { Scene } from './place.ts';
+import type { FoundViolation, SearchViolation } from './search-result.ts';
 
 export interface Violation {
   readonly kind:

@@ -41,16 +41,20 @@ const headerLength = 8;
 
 /** The room for a result, in words. Memory that is never written costs nothing. */
 export const resultMax = 1 << 18;
+export const inputMax = 1 << 17;
 
 export class Batch {
   readonly buffer: SharedArrayBuffer;
   readonly result: Int32Array;
+  /** The states of the batch in shared codes, if the table is on disk. */
+  readonly input: Int32Array;
   private readonly header: Int32Array;
 
-  constructor(buffer = new SharedArrayBuffer(4 * (headerLength + resultMax))) {
+  constructor(buffer = new SharedArrayBuffer(4 * (headerLength + resultMax + inputMax))) {
     this.buffer = buffer;
     this.header = new Int32Array(buffer, 0, headerLength);
     this.result = new Int32Array(buffer, 4 * headerLength, resultMax);
+    this.input = new Int32Array(buffer, 4 * (headerLength + resultMax), inputMax);
   }
 
   get from(): number {

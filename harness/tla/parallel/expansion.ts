@@ -6,6 +6,8 @@
  * A result is the count of each label, followed by records. A record is a parent row and then either a label, a key's hash, the key
  * and, under VIEW or SYMMETRY, a row; or, for liveness checking, the complement of a target that is in the table.
  */
+
+import type { SpilledStates } from '../disk/spilled-states.ts';
 import {
   type BreadthFirstSearch,
   type NamedEntry,
@@ -14,7 +16,7 @@ import {
 } from '../explore/breadth-first.ts';
 import type { FoundSteps } from '../explore/found-steps.ts';
 import { prefetchSize } from '../explore/state-table.ts';
-import { type Batch, type Evaluator, refuse, resultMax } from './batch.ts';
+import { type Batch, type Evaluator, inputMax, refuse, resultMax } from './batch.ts';
 import { absent } from './recent-states.ts';
 import type { Job, Span } from './scheduler.ts';
 import type { SharedStates } from './shared-states.ts';
@@ -52,7 +54,8 @@ export class Expansion implements Evaluator {
     return batch.level;
   }
 
-  evaluate({ from, to, result }: Batch): number {
+  evaluate({ from, to, result, input }: Batch): number {
+    const { states } = this;
     const { program, next, checkDeadlock } = this.plan;
     const run = program.entries[next] as () => void;
     this.visible = this.visibleRows();
@@ -63,7 +66,10 @@ export class Expansion implements Evaluator {
     program.sink = this.onStep;
     for (this.parent = from; this.parent < to; this.parent++) {
       const before = this.generated;
-      program.load(this.states.chunkOf(this.parent), 0);
+      const codes = states.isOnDisk
+        ? states.localOf(input, (this.parent - from) * states.width)
+        : states.chunkOf(this.parent);
+      program.load(codes, 0);
       run();
       if (this.generated === before && checkDeadlock) refuse('violation');
     }
@@ -123,7 +129,7 @@ export class Expansion implements Evaluator {
   }
 }
 
-/** The main thread's side. */
+/** The main thread's side. The job ends when the states move to disk, and another continues. */
 export class ExpansionJob implements Job {
   private readonly search: BreadthFirstSearch;
   private readonly states: SharedStates;
@@ -131,6 +137,7 @@ export class ExpansionJob implements Job {
   private readonly statesMax: number;
   private readonly key: Int32Array;
   private readonly row: Int32Array;
+  private readonly isOnDisk: boolean;
 
   constructor(
     search: BreadthFirstSearch,
@@ -142,6 +149,7 @@ export class ExpansionJob implements Job {
     this.states = states;
     this.steps = steps;
     this.statesMax = statesMax;
+    this.isOnDisk = states.isOnDisk;
     this.key = new Int32Array(states.keys.width);
     this.row = new Int32Array(states.isReduced ? states.width : 0);
   }
@@ -155,22 +163,34 @@ export class ExpansionJob implements Job {
   }
 
   isDone(): boolean {
-    return this.search.isDone();
+    return this.isOnDisk !== this.states.isOnDisk || this.search.isDone();
   }
 
   /** Moves the states that were found so far to the shared table, in the same rows. */
   share(): void {
     const { search, states } = this;
-    if (search.table === states) return;
-    search.table.moveTo(states);
+    const { table } = search;
+    if (table === states || this.isOnDisk) return;
+    table.copyTo(states);
     search.table = states;
+    table.clear();
+  }
+
+  fill({ from, to, input }: Batch): void {
+    if (!this.isOnDisk) return;
+    const { table } = this.search;
+    for (let row = from, at = 0; row < to; row++) {
+      const codes = this.states.rowOf(table.chunkOf(row));
+      for (let i = 0; i < codes.length; i++) input[at++] = codes[i] as number;
+    }
   }
 
   spanFrom(from: number): Span {
     const { levelEnd, depth } = this.search;
+    const last = this.isOnDisk ? from + Math.floor(inputMax / this.states.width) : this.known;
     return from < levelEnd
-      ? { end: levelEnd, level: depth }
-      : { end: this.known, level: depth + 1 };
+      ? { end: Math.min(levelEnd, last), level: depth }
+      : { end: Math.min(this.known, last), level: depth + 1 };
   }
 
   runUntil(end: number): void {
@@ -181,10 +201,11 @@ export class ExpansionJob implements Job {
     const { search, states, steps, key, row } = this;
     const { taken } = search;
     // The search must stop at the same state as with one worker.
-    if (states.size + length / (3 + key.length) > this.statesMax) return false;
-    if (from < search.checkpoint && search.checkpoint < to) return false;
+    if (this.known + length / (3 + key.length) > this.statesMax) return false;
+    if (from < search.pause && search.pause < to) return false;
     search.beforeState();
     search.poll();
+    if (this.isOnDisk !== states.isOnDisk) return false;
     let at = 0;
     for (; at < taken.length; at++) {
       taken[at] = (taken[at] as number) + (result[at] as number);
@@ -200,7 +221,9 @@ export class ExpansionJob implements Job {
         for (let i = 0; i < key.length; i++) key[i] = result[at++] as number;
         for (let i = 0; i < row.length; i++) row[i] = result[at++] as number;
         if (states.keys.addHashed(key, hash)) {
-          if (states.isReduced) states.rows.push(row);
+          if (this.isOnDisk)
+            (search.table as SpilledStates).push(states.localOf(states.isReduced ? row : key, 0));
+          else if (states.isReduced) states.rows.push(row);
           search.discover(parent, slot);
         }
       }

@@ -81,8 +81,12 @@ export class Lane {
     return inUse < this.batches.length && this.status === Status.ready;
   }
 
-  issue(from: number, to: number, level: number): void {
-    this.batch(this.issued).assign(from, to, level);
+  /** The batch that `issue` hands over next. */
+  get vacant(): Batch {
+    return this.batch(this.issued);
+  }
+
+  issue(): void {
     Atomics.add(this.control, Word.issued, 1);
     Atomics.notify(this.control, Word.issued);
   }

@@ -1,13 +1,16 @@
 /** Runs a breadth-first search or a simulation on several workers, with the same result as on one. */
+
+import type { Identification } from '../disk/spilled-states.ts';
 import {
   BreadthFirstSearch,
   type SearchOptions,
   type SearchPlan,
   type SearchResources,
-  type SearchResult,
 } from '../explore/breadth-first.ts';
+import type { SearchResult } from '../explore/search-result.ts';
 import { type Simulated, Simulation, type SimulationSettings } from '../explore/simulation.ts';
 import { StateTable } from '../explore/state-table.ts';
+import { completed, type Stepwise } from '../explore/stepwise.ts';
 import { mayCallTlcGet } from '../run-host.ts';
 import type { Specification } from '../specification.ts';
 import type { Evaluator } from './batch.ts';
@@ -50,6 +53,8 @@ export class ParallelSearch {
   remark: string | undefined;
   private readonly threads: Threads;
   private states: SharedStates | undefined;
+  private pool: WorkerPool | undefined;
+  private delegated = 0;
 
   constructor(threads: Threads) {
     this.threads = threads;
@@ -70,16 +75,20 @@ export class ParallelSearch {
     plan: SearchPlan,
     resources: SearchResources,
     options: SearchOptions,
-  ): SearchResult => {
-    const { steps, clock } = resources;
-    const states = this.states as SharedStates;
-    const withSteps = steps !== undefined;
+  ): Stepwise<SearchResult> => {
     const search = new BreadthFirstSearch(plan, resources, options);
-    const job = new ExpansionJob(search, states, steps, options.statesMax);
-    const evaluator = new Expansion(plan, states, withSteps, () => states.size);
-    const task = { mode: 'breadthFirst', memory: states.memory, withSteps } as const;
-    const pool = new WorkerPool(this.threads, task, states);
-    return search.run(() => this.schedule(job, evaluator, pool, clock));
+    return search.run(() => this.expandAll(search, plan, resources, options.statesMax));
+  };
+
+  /** Ends the workers, which hold on to the table. The search goes on with new ones. */
+  readonly identifyOnDisk = (): Identification => {
+    const states = this.states as SharedStates;
+    this.pool?.dismiss();
+    return {
+      fingerprints: states.useFingerprints('writer'),
+      keyOf: (codes) => states.keyOf(codes),
+      isReduced: states.isReduced,
+    };
   };
 
   readonly simulate = (
@@ -93,19 +102,45 @@ export class ParallelSearch {
     const scratch = new Simulation(plan, { table, clock }, settings, simulation.initial);
     const pool = new WorkerPool(this.threads, { mode: 'simulate', seed, depth });
     const job = new BehaviourJob(simulation);
-    return simulation.run(() => this.schedule(job, behaviourEvaluator(scratch), pool, clock));
+    return simulation.run(() =>
+      completed(this.schedule(job, behaviourEvaluator(scratch), pool, clock)),
+    );
   };
 
-  private schedule(job: Job, evaluator: Evaluator, pool: WorkerPool, clock: () => number): void {
+  private *expandAll(
+    search: BreadthFirstSearch,
+    plan: SearchPlan,
+    { steps, clock }: SearchResources,
+    statesMax: number | undefined,
+  ): Stepwise<void> {
+    const states = this.states as SharedStates;
+    const withSteps = steps !== undefined;
+    const evaluator = new Expansion(plan, states, withSteps, () => states.size);
+    do {
+      const { memory, isOnDisk } = states;
+      const job = new ExpansionJob(search, states, steps, statesMax);
+      const task = { mode: 'breadthFirst', memory, withSteps, isOnDisk } as const;
+      this.pool = new WorkerPool(this.threads, task, states);
+      yield* this.schedule(job, evaluator, this.pool, clock);
+    } while (!search.isDone());
+  }
+
+  private *schedule(
+    job: Job,
+    evaluator: Evaluator,
+    pool: WorkerPool,
+    clock: () => number,
+  ): Stepwise<void> {
     const scheduler = new Scheduler(job, evaluator, pool, clock);
     try {
-      scheduler.run();
+      yield* scheduler.run();
     } finally {
       const { delegated, parallelMilliseconds, fallback } = scheduler;
+      this.delegated += delegated;
       this.statistics = {
         workers: this.threads.workers,
-        delegated: delegated / Math.max(1, job.position),
-        parallelSeconds: parallelMilliseconds / 1000,
+        delegated: this.delegated / Math.max(1, job.position),
+        parallelSeconds: (this.statistics?.parallelSeconds ?? 0) + parallelMilliseconds / 1000,
       };
       if (fallback !== undefined) this.remark = fallbackRemark(fallback);
       else if (pool.failure !== undefined)

@@ -9,7 +9,12 @@ import type { Channel, Threads } from './threads.ts';
 import type { GrowingMemory } from './value-store.ts';
 
 export type Task =
-  | { readonly mode: 'breadthFirst'; readonly memory: GrowingMemory; readonly withSteps: boolean }
+  | {
+      readonly mode: 'breadthFirst';
+      readonly memory: GrowingMemory;
+      readonly withSteps: boolean;
+      readonly isOnDisk: boolean;
+    }
   | { readonly mode: 'simulate'; readonly seed: number; readonly depth?: number | undefined };
 
 /** The first message to a worker. */
@@ -80,6 +85,12 @@ export class WorkerPool {
     for (const channel of this.channels) this.failure ??= channel.receive() as string | undefined;
   }
 
+  /** Ends the threads, which frees their share of the memory. */
+  dismiss(): void {
+    this.close();
+    if (this.channels.length > 0) this.threads.dismiss?.();
+  }
+
   private update(): Update {
     const { states } = this;
     const names = vocabulary.names.slice(this.sentNames).map((name) => ({
@@ -87,7 +98,7 @@ export class WorkerPool {
       isString: name.tag === Tag.str,
     }));
     this.sentNames = vocabulary.names.length;
-    const keys = states?.isReduced === true ? states.keys.update() : undefined;
-    return { names, rows: states?.rows.update(), keys };
+    const keys = states?.keys === states?.rows ? undefined : states?.keys.update();
+    return { names, rows: states?.isOnDisk === true ? undefined : states?.rows.update(), keys };
   }
 }

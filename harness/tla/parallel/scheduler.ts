@@ -3,6 +3,7 @@
  * results strictly in order. A batch that is refused or late runs through the ordinary sequential code instead. So the
  * outcome depends neither on timing nor on whether a worker survives.
  */
+import type { Stepwise } from '../explore/stepwise.ts';
 import { vocabulary } from '../values/intern.ts';
 import { type Batch, type Evaluator, type Refusal, refusals, resultMax } from './batch.ts';
 import { Lane, laneMemory, Status } from './lane.ts';
@@ -16,6 +17,8 @@ export interface Job {
   /** The number of items that exist so far. */
   readonly known: number;
   isDone(): boolean;
+  /** Gives a batch what its thread cannot read elsewhere. */
+  fill?(batch: Batch): void;
   /** Called once, before the workers start. */
   share?(): void;
   /** How far a batch that starts at this item may reach. */
@@ -72,30 +75,30 @@ export class Scheduler {
     this.own.advanceTo(Status.ready);
   }
 
-  run(): void {
+  *run(): Stepwise<void> {
     const { job, pool } = this;
-    if (pool.batchSize === undefined) this.runAlone();
+    if (pool.batchSize === undefined) yield* this.runAlone();
     if (job.isDone()) return;
     job.share?.();
     const startAt = this.clock();
     try {
       pool.start(pool.batchSize === undefined ? 0 : testMilliseconds);
-      while (!job.isDone() && this.fallback === undefined) this.step();
+      while (!job.isDone() && this.fallback === undefined) yield this.step();
     } finally {
       if (!pool.hasStarted && this.clock() > startAt + overdueMilliseconds)
         this.fallback ??= 'no other thread started';
       pool.close();
     }
-    job.runUntil(Number.POSITIVE_INFINITY);
+    while (!job.isDone()) yield this.runDirectly(job.position + this.size);
   }
 
   /** Returns when the search is done, or looks long enough for workers. */
-  private runAlone(): void {
+  private *runAlone(): Stepwise<void> {
     const { job } = this;
     const start = this.clock();
     const isWorthStarting = createStartRule(job);
     while (!job.isDone() && !isWorthStarting(this.clock() - start, this.itemMilliseconds))
-      this.runDirectly(job.position + this.size);
+      yield this.runDirectly(job.position + this.size);
   }
 
   private get size(): number {
@@ -167,7 +170,9 @@ export class Scheduler {
     const { end, level } = this.job.spanFrom(this.next);
     if (this.next >= end) return false;
     const to = Math.min(this.next + size, end);
-    lane.issue(this.next, to, level);
+    lane.vacant.assign(this.next, to, level);
+    this.job.fill?.(lane.vacant);
+    lane.issue();
     this.queue.push(lane);
     this.next = to;
     return true;

@@ -7,6 +7,21 @@ export interface RowsUpdate {
   readonly slots: Int32Array;
 }
 
+/** What identifies the visited states: their exact keys, or fingerprints. */
+export type KeySet = Pick<
+  SharedRows,
+  | 'width'
+  | 'row'
+  | 'bytes'
+  | 'hashOf'
+  | 'prefetch'
+  | 'findBefore'
+  | 'addHashed'
+  | 'add'
+  | 'update'
+  | 'adopt'
+>;
+
 export class SharedRows extends StateTable {
   private sentChunks = 0;
   private sentSlots: Int32Array | undefined;
@@ -30,6 +45,11 @@ export class SharedRows extends StateTable {
     for (const chunk of chunks) this.chunks.push(chunk);
     this.slots = slots;
     this.mask = slots.length - 1;
+  }
+
+  override clear(): void {
+    super.clear();
+    this.sentSlots = undefined;
   }
 
   protected override allocate(length: number): Int32Array {

@@ -1,12 +1,19 @@
 /**
- * Translates between one thread's codes and the shared codes, which mean the same value in every thread. Both are odd
- * for small integers, and 2 and 4 for FALSE and TRUE. Each value is translated once in each thread that needs it.
+ * Translates between one thread's codes and the shared codes, which mean the same value in every thread, or in
+ * a file. Both are odd for small integers, and 2 and 4 for FALSE and TRUE. Each value is translated once in each thread that needs it.
  */
 import { codeOf, valueOfCode, vocabulary } from '../values/intern.ts';
 import { makeFunction, makeTuple, sortedSet } from '../values/make.ts';
 import { type SetValue, Tag, type Value } from '../values/value.ts';
 import { refuse } from './batch.ts';
-import { type GrowingMemory, ValueStore } from './value-store.ts';
+
+/** Gives ids to flat entries, each a kind and a list of integers. Ids 0 to 2 are reserved. */
+export interface EntryStore {
+  enter(kind: number, items: Int32Array, start: number, count: number): number;
+  kindOf(id: number): number;
+  countOf(id: number): number;
+  itemOf(id: number, index: number): number;
+}
 
 /** The items of the first three kinds are shared codes. A function's first item is its domain. */
 const Kind = { set: 0, tuple: 1, func: 2, name: 3, integer: 4, infinite: 5 } as const;
@@ -15,7 +22,7 @@ const trueCode = 4;
 const wordRange = 2 ** 32;
 
 export class SharedValues {
-  private readonly store: ValueStore;
+  private readonly store: EntryStore;
   private readonly isMain: boolean;
   /** Codes by id, in both directions. 0 if the value has not been translated. */
   private sharedCodes: Int32Array = new Int32Array(1 << 12);
@@ -23,8 +30,8 @@ export class SharedValues {
   /** The items of the entries that are being built. */
   private stack: Int32Array = new Int32Array(1 << 8);
 
-  constructor(memory: GrowingMemory, isMain: boolean) {
-    this.store = new ValueStore(memory);
+  constructor(store: EntryStore, isMain: boolean) {
+    this.store = store;
     this.isMain = isMain;
   }
 

@@ -12,6 +12,8 @@ export interface Threads {
   readonly workers: number;
   /** Makes the thread with this number, from 1, load the same specification and call `serve` with `opening`. It does not block. */
   connect(thread: number, opening: unknown): Channel;
+  /** Ends all threads. `connect` starts new ones. */
+  dismiss?(): void;
   /**
    * For tests: the threads start at once, are offered every batch first, and are always waited for. Batches have at most
    * this size.

@@ -87,6 +87,7 @@ class Worker {
     const plan = planSearch(spec, spec.init as Expr, spec.next as Expr);
     if (task.mode === 'breadthFirst') {
       this.states = new SharedStates(spec, task.memory, false);
+      if (task.isOnDisk) this.states.useFingerprints('reader');
       return new Expansion(plan, this.states, task.withSteps, () => this.visible);
     }
     const resources = { table: new StateTable(0), clock: () => 0 };

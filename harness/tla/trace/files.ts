@@ -4,8 +4,8 @@
  * recovers it.
  */
 import { JsonError, parseJson } from '../../json.ts';
-import type { CheckOutcome } from '../check.ts';
 import { EvaluationError, FormatError } from '../diagnostic.ts';
+import type { CheckOutcome } from '../outcomes.ts';
 import type { Specification } from '../specification.ts';
 import { intern, useVocabulary } from '../values/intern.ts';
 import { fromItfTrace, toItfTrace } from '../values/itf.ts';

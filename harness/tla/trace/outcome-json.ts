@@ -1,9 +1,9 @@
 /** A check as one plain JSON object: what `--json` prints. Values are written as TLC's module Json writes them. */
 
-import type { CheckOutcome, Counterexample } from '../check.ts';
 import { verdictOfExitCode } from '../exit-verdict.ts';
 import type { Coverage } from '../explore/coverage.ts';
 import type { Violation } from '../explore/violation.ts';
+import type { CheckOutcome, Counterexample } from '../outcomes.ts';
 import type { Span } from '../syntax/ast.ts';
 import { toTlcJson } from '../values/tlc-json.ts';
 import type { Value } from '../values/value.ts';

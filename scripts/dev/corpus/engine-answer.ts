@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileResolver } from '../../../harness/files.ts';
-import { type CheckOutcome, check } from '../../../harness/tla/check.ts';
+import { check } from '../../../harness/tla/check.ts';
 import { exitCodeOfDiagnostics } from '../../../harness/tla/describe-diagnostics.ts';
 import { DiagnosticError } from '../../../harness/tla/diagnostic.ts';
+import type { CheckOutcome } from '../../../harness/tla/outcomes.ts';
 import { loadSpecification, type Specification } from '../../../harness/tla/specification.ts';
 import { show } from '../../../harness/tla/values/print.ts';
 import { specFiles } from '../../engine/spec-files.ts';

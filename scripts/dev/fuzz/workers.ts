@@ -1,7 +1,12 @@
 /** Checks a specification with one worker or with several, and describes the outcome so that the two can be compared. */
-import { type CheckOptions, type CheckOutcome, check } from '../../../harness/tla/check.ts';
+import { type CheckOptions, check } from '../../../harness/tla/check.ts';
+import type { CheckOutcome } from '../../../harness/tla/outcomes.ts';
 import { describeOutcome } from '../../../harness/tla/report.ts';
-import { loadSpecification, type SpecificationFiles } from '../../../harness/tla/specification.ts';
+import {
+  loadSpecification,
+  type Specification,
+  type SpecificationFiles,
+} from '../../../harness/tla/specification.ts';
 import { outcomeJson } from '../../../harness/tla/trace/outcome-json.ts';
 import { withThreads } from '../../engine/search-threads.ts';
 
@@ -16,13 +21,14 @@ export function observe(
   files: SpecificationFiles,
   options: CheckOptions,
   batchSize?: number,
+  run: (spec: Specification, options: CheckOptions) => CheckOutcome = check,
 ): Observed {
   const parallel =
     batchSize === undefined ? undefined : withThreads(files, { workers: 3, batchSize });
   const spec = loadSpecification(parallel?.files ?? files);
   const printed: string[] = [];
   let fresh: readonly number[] = [];
-  const outcome = check(spec, {
+  const outcome = run(spec, {
     ...options,
     ...(parallel && { threads: parallel.threads }),
     host: { ...options.host, print: (text) => printed.push(text) },

@@ -240,8 +240,8 @@ describe("TLC's flags", () => {
   });
 
   test('what changes nothing is said once; -nowarning leaves it out', async () => {
-    const { stdout } = await typed('Loud -fpmem .9 -metadir x -gzip');
-    expect(stdout).toContain('  -fpmem, -metadir and -gzip have no effect here\n');
+    const { stdout } = await typed('Loud -fpmem .9 -fp 3 -gzip');
+    expect(stdout).toContain('  -fpmem, -fp and -gzip have no effect here\n');
     expect((await typed('Loud -fpmem .9 -nowarning')).stdout).not.toContain('-fpmem');
   });
 

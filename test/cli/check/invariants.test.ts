@@ -1,7 +1,8 @@
 /** Invariants on the command line: `--inductive`, and TLC's `-inv` and `-invlevel`. */
 import { expect, test } from 'vitest';
-import type { CheckOptions, CheckOutcome } from '../../../harness/tla/check.ts';
+import type { CheckOptions } from '../../../harness/tla/check.ts';
 import { checkInductive } from '../../../harness/tla/induction.ts';
+import type { CheckOutcome } from '../../../harness/tla/outcomes.ts';
 import type { OutcomeJson } from '../../../harness/tla/trace/outcome-json.ts';
 import { root } from '../../../scripts/repository.ts';
 import { counts, load, run } from '../../harness/tla/run.ts';

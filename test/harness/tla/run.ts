@@ -1,7 +1,8 @@
 /** Small specifications given as text, checked in memory: what the engine's tests are written with. */
 import { grammarFiles } from '../../../harness/files.ts';
-import { type CheckOptions, type CheckOutcome, check } from '../../../harness/tla/check.ts';
+import { type CheckOptions, check } from '../../../harness/tla/check.ts';
 import { type Diagnostic, DiagnosticError } from '../../../harness/tla/diagnostic.ts';
+import type { CheckOutcome } from '../../../harness/tla/outcomes.ts';
 import { describeOutcome } from '../../../harness/tla/report.ts';
 import { memoryResolver } from '../../../harness/tla/resolver.ts';
 import { loadSpecification, type Specification } from '../../../harness/tla/specification.ts';

@@ -5,8 +5,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { grammarFiles } from '../../../../harness/files.ts';
-import { type CheckOptions, type CheckOutcome, check } from '../../../../harness/tla/check.ts';
+import { type CheckOptions, check } from '../../../../harness/tla/check.ts';
 import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
+import type { CheckOutcome } from '../../../../harness/tla/outcomes.ts';
 import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
 import { tapes } from '../../../../scripts/dev/fuzz/choices.ts';
 import { load } from '../../../../scripts/dev/fuzz/engine.ts';

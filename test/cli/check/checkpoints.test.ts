@@ -117,7 +117,7 @@ test.skipIf(process.platform === 'win32')(
   120_000,
 );
 
-test.runIf(process.platform === 'linux')(
+test.runIf(isNightly && process.platform === 'linux')(
   'a full disk is unknown, and the search resumes',
   () => {
     const flags = '--memory 250 -checkpoint 0.001 --json';

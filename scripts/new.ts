@@ -14,6 +14,7 @@ import { writeOwned } from './command/owned-path.ts';
 import { codeText } from './new/code-text.ts';
 import { filesToCopy } from './new/copy-protocol.ts';
 import { filesOfLab, labCommands, labFolder, labNames } from './new/lab-files.ts';
+import type { LabStage } from './new/lab-stage.ts';
 import { modelText, shortModelText } from './new/model-text.ts';
 import { configText, specText } from './new/spec-text.ts';
 import { stepTest, verifyTest } from './new/test-text.ts';
@@ -59,7 +60,7 @@ export function create(
     for (const path of paths) print(path);
     print(
       lab
-        ? (labCommands(lab)[0] ?? '')
+        ? (labCommands(name, lab.stages.at(-1) as LabStage)[0] ?? '')
         : command(
             'npx',
             'lockstep',

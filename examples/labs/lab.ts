@@ -1,19 +1,20 @@
 /** Builds the models of a lab's stages. */
 import {
+  type ByName,
   type CodeModelDefinition,
   defineModel,
   type Envelope,
   type Fault,
-  input,
   type Lesson,
   type Model,
-  orStutter,
+  mapByName,
   type Protocol,
-  type SpecAction,
+  type Scenario,
+  type Step,
+  sameData,
   type World,
-  withRewrittenEffects,
 } from 'lockstep/model';
-import { type Message, Node, type Operation } from './node.ts';
+import { Node, type Operation } from './node.ts';
 
 type Scope = CodeModelDefinition['replay'];
 
@@ -26,6 +27,40 @@ export function protocolOf(
   const nodes = Object.keys(roles);
   const programs = Object.values(roles).map(Node.programOf);
   return { name: 'lab', nodes, clients, program: (node) => programs[nodes.indexOf(node)]! };
+}
+
+/** No learner's field has this name. */
+const onDisk = 'on disk';
+
+/**
+ * Leaves out a save that changes nothing. Otherwise a node that saves at each heartbeat would never
+ * be in the same state twice, and every run would go on to its limit.
+ */
+export function withoutIdleSaves(protocol: Protocol): Protocol {
+  type Fields = Readonly<Record<string, unknown>>;
+  const noted = (step: Step<Fields> | undefined, before: unknown): Step<Fields> => {
+    let saved = before;
+    const effects = step!.effects.filter((effect) => {
+      if (effect.kind !== 'persist') return true;
+      const isNew = !sameData(effect.record, saved);
+      saved = effect.record;
+      return isNew;
+    });
+    return { state: { ...step!.state, [onDisk]: saved }, effects };
+  };
+  const programs = protocol.nodes.map((node): ReturnType<Protocol['program']> => {
+    const { start, ...handlers } = protocol.program(node);
+    const wrapped = Object.entries(handlers).map(([name, handler]) => [
+      name,
+      ({ [onDisk]: saved, ...fields }: Fields, given: unknown) =>
+        noted((handler as (...all: unknown[]) => Step<Fields>)(fields, given), saved),
+    ]);
+    return {
+      ...Object.fromEntries(wrapped),
+      start: (name, records, files) => noted(start(name, records, files), records.at(-1)),
+    };
+  });
+  return { ...protocol, program: (node) => programs[protocol.nodes.indexOf(node)]! };
 }
 
 function show(value: unknown): string {
@@ -41,71 +76,80 @@ const fieldsOf = (fields: object): readonly string[] =>
 const lesson: Lesson = {
   picture({ nodes }) {
     const rows = [...nodes].map(([label, { state }]) => {
-      const { name: _, operation: __, ...own } = Object(state);
+      const { name: _, operation: __, [onDisk]: ___, ...own } = Object(state);
       return { label, cells: fieldsOf(own).map((text) => ({ text })) };
     });
     return [{ kind: 'nodes', title: 'Each node shows its fields.', rows }];
   },
-  operationText: ({ type, value }: Operation) =>
-    type === 'addAndGet' ? 'add 1' : `${type} ${value ?? ''}`.trim(),
+  operationText: ({ type, key, value }: Operation) =>
+    type === 'addAndGet' ? 'add 1' : [type, key, value].filter(Boolean).join(' '),
   messageText: ({ type, source: _, dest: __, ...fields }: Envelope) =>
     [type, ...fieldsOf(fields)].join(' '),
 };
 
-/** Each stage keeps the faults and the scope of those before it. */
+/** What a stage adds. `runs` are directed runs. */
+type Addition = Partial<Scope> & { readonly runs?: readonly Scenario[] };
+
+/** Each stage keeps the faults, the scope and the directed runs of those before it. */
 export function codeStages(
   base: CodeModelDefinition,
-  additions: readonly Partial<Scope>[],
+  additions: readonly Addition[],
 ): readonly Model[] {
   let replay: Scope = { histories: 30, eventsMax: 30, ...base.replay };
-  return additions.map(({ faults = [], ...rest }, index) => {
+  let scenarios: readonly Scenario[] = [];
+  return additions.map(({ faults = [], runs = [], ...rest }, index) => {
     replay = { ...replay, ...rest, faults: [...replay.faults, ...faults] };
+    scenarios = [...new Map([...scenarios, ...runs].map((run) => [run.name, run])).values()];
     const operations = replay.protocol.clients.length === 0 ? 0 : 10;
     return defineModel({
       ...base,
       name: `${base.name}-${index + 1}`,
       replay,
+      scenarios,
       evidence: { operations, effectiveFaults: {} },
       lesson,
     });
   });
 }
 
-interface ActionStage<N extends Node> {
-  readonly module: string;
-  readonly node: string;
-  readonly Role: typeof Node & (new () => N);
-  /** The messages that the node may receive in this state. */
-  readonly messages: (node: N) => readonly object[];
-  readonly variables: (node: N) => Readonly<Record<string, unknown>>;
-  readonly action: (message: Message) => SpecAction;
+interface Comparison extends Pick<ByName, 'variables'> {
+  readonly config: string;
+  readonly constants?: Readonly<Record<string, unknown>>;
 }
 
-/** The last stage: one node of the solution receives messages in every order. Only its fields are compared. */
-export function actionStage<N extends Node>(stage: ActionStage<N>): Model {
-  const { module, node, Role, messages, variables, action } = stage;
-  const stateIn = ({ nodes }: World): N => nodes.get(node)?.state as N;
-  const scope = {
-    config: `${module}.cfg`,
-    protocol: withRewrittenEffects(protocolOf({ [node]: Role }), () => []),
-    workload: (world: World) => messages(stateIn(world)).map((message) => input(node, message)),
-    options: {},
-    faults: [],
-    crashesMax: 0,
-  };
-  return defineModel({
-    name: module,
-    configs: [],
-    mapping: {
-      module,
-      abstraction: (world) => variables(stateIn(world)),
-      actions: { input: ({ event }) => orStutter(action(event.input as Message)) },
-      strict: true,
-    },
-    replay: { ...scope, histories: 20, eventsMax: 10 },
-    refine: { ...scope, worldsMax: 10_000 },
-    evidence: { operations: 0, effectiveFaults: {} },
-    mutants: [],
-    lesson,
-  });
+/**
+ * The same stages, with every step checked against the learner's module. Crashes fall between
+ * steps here, so that the module needs no action for each half of a handler.
+ */
+export function comparedWith(
+  stages: readonly Model[],
+  { variables = {}, ...module }: Comparison,
+): readonly Model[] {
+  return stages.map(({ name, replay, refine: _, scenarios: __, ...checks }) =>
+    defineModel({
+      ...checks,
+      name: `${name}-module`,
+      mapping: mapByName({ variables }),
+      replay: {
+        ...(replay as Scope),
+        ...module,
+        faults: replay.faults.filter((fault) => fault !== 'crash in the middle of a step'),
+      },
+    }),
+  );
+}
+
+/** The variable `calls` of Calls.tla. */
+export function callsIn({ history }: World): readonly Readonly<Record<string, unknown>>[] {
+  const answeredBefore = (time: number): readonly number[] =>
+    history.flatMap((each, index) =>
+      each.outcome?.type === 'ok' && (each.return ?? time) < time ? index + 1 : [],
+    );
+  return history.map(({ process, operation, outcome, invoke }) => ({
+    client: process,
+    operation,
+    status: outcome === undefined ? 'open' : outcome.type === 'ok' ? 'answered' : 'abandoned',
+    result: outcome?.type === 'ok' ? outcome.output : null,
+    after: new Set(answeredBefore(invoke)),
+  }));
 }

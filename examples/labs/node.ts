@@ -7,6 +7,7 @@ export type Message = Envelope & Readonly<Record<string, any>>;
 
 export interface Operation {
   readonly type: string;
+  readonly key?: string;
   readonly value?: string;
 }
 

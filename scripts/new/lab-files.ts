@@ -2,69 +2,105 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText, root } from '../repository.ts';
+import type { LabStage } from './lab-stage.ts';
 
 /** In the order in which they are taught. */
-export const labNames = ['lab-lock', 'lab-counter', 'lab-register', 'lab-commit', 'lab-election'];
+export const labNames = ['lock', 'counter', 'register', 'commit', 'election', 'log'].map(
+  (stem) => `lab-${stem}`,
+);
 
 export interface LabFolder {
   readonly name: string;
   readonly files: ReadonlyMap<string, string>;
-  /** For each stage: the file that the learner edits, and the model or configuration that checks it. */
-  readonly stages: readonly { readonly file: string; readonly check: string }[];
+  /** The numbered stages, the module and the invariant. Stored progress refers to these indexes. */
+  readonly stages: readonly LabStage[];
 }
+
+/** The heading of a stage in a README: `## Stage 2: ...`, `## Invariant: ...` or `## Module: ...`. */
+export const stageHeading = /^## (?:Stage )?(\d+|Invariant|Module): (.*)\n/gm;
+
+export const solutionOf = ({ file }: LabStage): string =>
+  file.endsWith('.ts') ? 'solution.ts' : `solution/${file}`;
 
 export function labFolder(name: string): LabFolder {
   const stem = name.replace('lab-', '');
-  const folder = join(root, 'examples', 'labs', stem);
-  const own = readdirSync(folder);
-  const hasCode = own.includes('stages.ts');
-  const shared = ['../tla.md', ...(hasCode ? ['../node.md', '../node.ts', '../lab.ts'] : [])];
-  const files = new Map(
-    [...own, ...shared].map((file) => [
-      file.replace('../', ''),
-      readText(join(folder, file)).replaceAll("from '../", "from './").replaceAll('\r', ''),
-    ]),
-  );
-  const module = own.find((file) => file.toLowerCase() === `${stem}.tla`) ?? '';
-  const headings = files.get('README.md')?.match(/^## Stage /gm) ?? [];
-  const stages = headings.map((_, index) => ({
-    file: hasCode && index < headings.length - 1 ? `${stem}.ts` : module,
-    check: hasCode ? `stage-${index + 1}.ts` : `Stage${index + 1}.cfg`,
-  }));
-  if (hasCode)
-    for (const [index, { check }] of stages.entries()) files.set(check, modelText(index));
+  const files = filesIn(stem);
+  const hasCode = files.has('stages.ts');
+  const numbers = files.get('README.md')?.match(/(?<=^## Stage )\d+/gm) ?? [];
+  const numbered = numbers.map((id): LabStage => {
+    if (!hasCode) return { id, part: 1, file: 'Lock.tla', check: `Stage${id}.cfg` };
+    const check = `stage-${id}.ts`;
+    const comparison = `stage-${id}-module.ts`;
+    files.set(check, modelText('stages', id)).set(comparison, modelText('comparisons', id));
+    return { id, part: 2, file: `${stem}.ts`, check, comparison };
+  });
+  const [module] = /(?<=^EXTENDS )\w+/m.exec(files.get('Check.tla') ?? '') ?? [];
+  const stages = [
+    ...numbered,
+    { id: 'module', part: 1, file: `${module}.tla`, check: 'Check.cfg' },
+    { id: 'invariant', part: 0, file: 'Safety.tla', check: 'Designs.cfg' },
+  ];
   return { name, files, stages };
 }
 
-const modelText = (index: number): string => `/** The model of stage ${index + 1}. */
-import { stages } from './stages.ts';
-
-export const model = stages[${index}];
-`;
-
-/** The command that checks each stage. */
-export function labCommands({ name, stages }: LabFolder): readonly string[] {
-  return stages.map(({ file, check }) =>
-    check.endsWith('.cfg')
-      ? `npx lockstep check ${name}/Stage.tla --config ${name}/${check}`
-      : file.endsWith('.ts')
-        ? `npx lockstep fuzz ${name}/${check} --events 50000`
-        : `npx lockstep refine ${name}/${check}`,
-  );
+/** A lab's own files, and the shared ones that they name. */
+function filesIn(stem: string): Map<string, string> {
+  const labs = join(root, 'examples', 'labs');
+  const namesIn = (...path: string[]) =>
+    readdirSync(join(labs, ...path)).filter((file) => file.includes('.'));
+  const textOf = (...path: string[]) =>
+    readText(join(labs, ...path))
+      .replaceAll("from '../", "from './")
+      .replaceAll('\r', '');
+  const own = [...namesIn(stem), ...namesIn(stem, 'solution').map((file) => `solution/${file}`)];
+  const files = new Map(own.map((file) => [file, textOf(stem, file)]));
+  const shared = namesIn();
+  const add = (file: string): void => {
+    if (shared.includes(file) && !files.has(file)) files.set(file, textOf(file));
+  };
+  const help = ['tla.md', 'module.md', ...(files.has('stages.ts') ? ['node.md'] : [])];
+  for (const file of ['Designs.cfg', ...help]) add(file);
+  for (const text of files.values())
+    for (const [, imported, extended] of text.matchAll(/from '\.\/(.*)'|^EXTENDS (.*)/gm))
+      for (const file of extended?.split(', ').map((each) => `${each}.tla`) ?? [imported ?? ''])
+        add(file);
+  return files;
 }
 
-/** The files for a terminal, by path. Their one README has the command of each stage. */
-export function filesOfLab(lab: LabFolder): Readonly<Record<string, string>> {
-  const { name, files, stages } = lab;
-  const readme = ['README.md', 'node.md', 'tla.md']
+const modelText = (list: string, id: string): string => `/** A model of stage ${id}. */
+import { ${list} } from './stages.ts';
+
+export const model = ${list}[${Number(id) - 1}];
+`;
+
+/** Far more states than a solution has, so that a variable that grows for ever ends the search. */
+export const labStatesMax = 200_000;
+
+/** The commands that check a stage. All must pass. */
+export function labCommands(name: string, { check, comparison }: LabStage): readonly string[] {
+  const module = check.replace(/\d*\.cfg$/, '.tla');
+  const commands =
+    comparison === undefined
+      ? [`check ${name}/${module} --config ${name}/${check} --states ${labStatesMax}`]
+      : [
+          `replay ${name}/${check}`,
+          `replay ${name}/${comparison}`,
+          `fuzz ${name}/${check} --events 50000`,
+        ];
+  return commands.map((words) => `npx lockstep ${words}`);
+}
+
+/** The files for a terminal, by path. Their one README has the commands of each stage. */
+export function filesOfLab({ name, files, stages }: LabFolder): Readonly<Record<string, string>> {
+  const readme = ['README.md', 'tla.md', 'module.md', 'node.md']
     .flatMap((file) => files.get(file) ?? [])
     .join('\n')
     .replace(/\[([^\]]+)\]\(\.\.[^)]+\)/g, '$1')
     .replace(/^> /gm, '> Hint: ')
-    .replace(/^## Stage (\d+).*\n/gm, (heading, number: string) => {
-      const command = labCommands(lab)[Number(number) - 1] ?? '';
-      const beside = command.includes('refine') ? ' beside the tagged method of `solution.ts`' : '';
-      return `${heading}\nEdit \`${stages[Number(number) - 1]?.file}\`${beside}, and check it with \`${command}\`.\n`;
+    .replace(stageHeading, (heading, id: string) => {
+      const stage = stages.find((each) => each.id === id.toLowerCase()) as LabStage;
+      const commands = labCommands(name, stage).join('\n');
+      return `${heading}\nEdit \`${stage.file}\`. If the hints do not help, \`${solutionOf(stage)}\` has a solution. Check your work with:\n\n\`\`\`sh\n${commands}\n\`\`\`\n`;
     });
   const written = [
     ['README.md', readme] as const,

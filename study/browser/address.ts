@@ -17,7 +17,7 @@ const fields = [
   'variation',
   // `settled`: after the events, faults stop and the system settles. Some failures appear only then.
   'end',
-  // A lab's stage, counted from 1.
+  // A lab's stage: `invariant`, `module`, or its number.
   'stage',
   // A configuration to model-check.
   'check',

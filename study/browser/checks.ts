@@ -4,7 +4,7 @@ import { stepperView } from '../page/stepper-view.ts';
 import type { CheckPlan, CheckResult } from '../player/check-edits.ts';
 import type { LabPlan } from '../player/check-lab.ts';
 import type { ProtocolData } from '../player/data.ts';
-import { playbackOf } from '../player/playback.ts';
+import { type Frame, playbackOf } from '../player/playback.ts';
 import { fill, mayMove, one } from './dom.ts';
 import { Stepper } from './stepper.ts';
 import { startWorker } from './worker.ts';
@@ -37,6 +37,7 @@ export function showChecks(
   place: HTMLElement,
   data: ProtocolData,
   plan: CheckPlan | LabPlan,
+  onFrame?: (frame: Frame) => void,
 ): Promise<CheckResult | undefined> {
   clearChecks(place);
   fill(
@@ -54,7 +55,9 @@ export function showChecks(
     const playback = playbackOf(result.recording);
     fill(below, stepperView());
     one<HTMLDetailsElement>('.depth .sources', below).open = true;
-    const stepper = new Stepper(one('.stepper', below));
+    const stepper = new Stepper(one('.stepper', below), {
+      onMove: (stop) => onFrame?.(playback.frame(stop)),
+    });
     stepper.show(playback, playback.length - 1);
     if (!('stage' in plan) || !mayMove() || playback.length === 1) return;
     // With the height of the last frame, the page stays in place while the run plays.

@@ -8,8 +8,10 @@ import {
   StreamLanguage,
   syntaxHighlighting,
 } from '@codemirror/language';
-import { EditorState } from '@codemirror/state';
+import { EditorState, StateEffect, StateField } from '@codemirror/state';
 import {
+  Decoration,
+  type DecorationSet,
   EditorView,
   highlightActiveLine,
   hoverTooltip,
@@ -31,6 +33,10 @@ export interface EditorEvents {
 export interface Editor {
   /** Shows a file with the cursor on a line. Its undo history stays as long as the file and its text are the same. */
   open(file: string, text: string, line: number): void;
+  /** Replaces the whole text, as an edit that can be undone. */
+  replace(text: string): void;
+  /** Highlights these lines, until the next call or edit. */
+  mark(lines: readonly [first: number, last: number] | undefined): void;
 }
 
 declare global {
@@ -81,6 +87,30 @@ const colours = HighlightStyle.define([
 
 const typescript = javascriptLanguage.configure({ dialect: 'ts' });
 
+const setMarks = StateEffect.define<DecorationSet>();
+const markedLine = Decoration.line({ class: 'cm-ran' });
+const marks = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update: (before, { effects, docChanged }) =>
+    effects.find((each) => each.is(setMarks))?.value ?? (docChanged ? Decoration.none : before),
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+function mark(view: EditorView, [first, last]: readonly [number, number] = [1, 0]): void {
+  const { doc } = view.state;
+  const length = Math.max(0, Math.min(last, doc.lines) - first + 1);
+  const starts = Array.from({ length }, (_, index) => doc.line(first + index).from);
+  view.dispatch({ effects: setMarks.of(Decoration.set(starts.map((at) => markedLine.range(at)))) });
+  if (starts.length === 0) return;
+  view.requestMeasure({
+    read: () => [starts[0], starts.at(-1)].map((at = 0) => view.lineBlockAt(at).top),
+    write: ([top = 0, bottom = 0], { scrollDOM }) => {
+      const { scrollTop, clientHeight } = scrollDOM;
+      if (top < scrollTop || bottom > scrollTop + clientHeight - 40) scrollDOM.scrollTop = top - 40;
+    },
+  });
+}
+
 function create(parent: HTMLElement, { onChange, onLine }: EditorEvents): Editor {
   parent.replaceChildren();
   const view = new EditorView({ parent });
@@ -99,10 +129,13 @@ function create(parent: HTMLElement, { onChange, onLine }: EditorEvents): Editor
     indentOnInput(),
     keymap.of(keys),
     syntaxHighlighting(colours),
+    marks,
     listener,
   ];
   let shown = '';
   return {
+    replace: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
+    mark: (lines) => mark(view, lines),
     open(file, text, line) {
       if (file !== shown || text !== view.state.doc.toString()) {
         const language = isSpecification(file)

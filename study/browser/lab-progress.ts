@@ -6,10 +6,12 @@ import type { Regression } from '../player/check-lab.ts';
 import { isEvent } from './address.ts';
 
 export interface Results {
-  /** Stages, counted from 0. */
+  /** Indexes of the lab's stages. */
   readonly passed: readonly number[];
   /** The latest first. */
   readonly regressions: readonly Regression[];
+  /** The learner's module, as it last passed. */
+  readonly module?: string | undefined;
 }
 
 interface LabRecord extends Results {
@@ -56,11 +58,14 @@ export class Progress {
   /** All pages from disk may share one storage, so it can contain anything. */
   #record(): LabRecord {
     try {
-      const { drafts, passed, regressions }: LabRecord = JSON.parse(this.#get(this.#key) ?? '');
+      const { drafts, passed, regressions, module }: LabRecord = JSON.parse(
+        this.#get(this.#key) ?? '',
+      );
       return {
         drafts: Object.fromEntries(
           Object.entries(drafts).filter(([, text]) => typeof text === 'string'),
         ),
+        module: typeof module === 'string' ? module : undefined,
         passed: passed.filter(Number.isInteger),
         regressions: regressions.filter(
           (run) => Array.isArray(run?.events) && run.events.every(isEvent),

@@ -13,7 +13,12 @@ const runs = new WeakMap<HTMLElement, { config: string; path: readonly string[] 
  * Fills `place` with a walk through a configuration of `data`. An earlier run of that configuration
  * in `place` is repeated as far as the new text allows. Resolves when the first position is shown.
  */
-export function showWalk(place: HTMLElement, data: ProtocolData, config: string): Promise<void> {
+export function showWalk(
+  place: HTMLElement,
+  data: ProtocolData,
+  config: string,
+  shown = (position: Position): Position => position,
+): Promise<void> {
   clearChecks(place);
   fill(place, walkerView);
   const root = one('.walker', place);
@@ -42,6 +47,7 @@ export function showWalk(place: HTMLElement, data: ProtocolData, config: string)
     root.ariaBusy = 'true';
     return worker
       .walk({ config, path: wanted })
+      .then(shown)
       .then(show, (error: Error) => showError(place, error));
   };
   const go = (wanted: readonly string[]): void => {

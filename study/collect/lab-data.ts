@@ -1,6 +1,6 @@
 /** The data of a lab's page. */
 import { transpile } from '../../harness/conformance/mutants/transpile.ts';
-import type { LabFolder } from '../../scripts/new/lab-files.ts';
+import { type LabFolder, labStatesMax } from '../../scripts/new/lab-files.ts';
 import type { ProtocolData } from '../player/data.ts';
 import { readmeParts } from './readme-parts.ts';
 
@@ -9,9 +9,15 @@ export async function collectLab({ name, files, stages }: LabFolder): Promise<Pr
   const compiled = ending(/\.ts$/).map(
     async ([file, text]) => [file, await transpile(file, text)] as const,
   );
+  const [, roles = ''] = /const roles = \{(.*?)\}/s.exec(files.get('stages.ts') ?? '') ?? [];
+  const classes = Object.fromEntries(
+    [...roles.matchAll(/(\w+): (\w+)/g)].map((each) => each.slice(1)),
+  );
   return {
     name,
     stages,
+    classes,
+    statesMax: labStatesMax,
     texts: ending(/\.(ts|tla|cfg)$/),
     configs: ending(/\.cfg$/).map(([path]) => ({
       name: path,
@@ -22,7 +28,8 @@ export async function collectLab({ name, files, stages }: LabFolder): Promise<Pr
     properties: readmeParts(files.get('README.md'), name).properties,
     functions: [],
     scenarios: [],
-    actors: [],
+    // A variable that is a function on nodes is shown with a column for each.
+    actors: [{ action: '', nodes: [...Object.keys(classes), 'alice', 'bob', 'carol'] }],
     phases: [],
     variables: [],
     model: '',

@@ -21,7 +21,7 @@ import { keySteps, runPlayback } from './frames.ts';
 import { worstOf } from './observe.ts';
 import { type Recording, recordingOf } from './playback.ts';
 import type { Play, Player } from './player.ts';
-import { verdictOf } from './verdicts.ts';
+import { verdictOf, wordsOfProperty } from './verdicts.ts';
 import { plainText, plural, sentence } from './words.ts';
 
 export interface CheckPlan {
@@ -110,6 +110,7 @@ export function modelCheck(
   const printed: string[] = [];
   const outcome = check(spec.specification, {
     ...limits,
+    statesMax: player.data.statesMax ?? limits.statesMax,
     onProgress: ({ distinct }) => onProgress(`${plural(distinct, 'state')} so far`),
     host: { print: (text) => void (printed.length <= printedMax && printed.push(text)) },
   });
@@ -138,6 +139,11 @@ function shownOutcome(
   const advice = outcome.overBudget ? ' Can a variable grow without bound?' : '';
   if (violation === undefined)
     return { verdict: 'unknown', words: `${sentence(limit)}; ${effort}.${advice}` };
+  const goal = wordsOfProperty(violation.name, player.data.properties);
+  if (violation.kind === 'postcondition' && goal !== '') {
+    const words = `No run reaches this goal: “${goal}” Is an action missing from Next, or a guard too strong? Searched all ${effort}.`;
+    return { verdict: 'violation', words };
+  }
   if (outcome.trace.length === 0)
     return { verdict: 'error', words: evaluationText(spec.specification, violation) };
   const recording = counterexampleOf(player.data, spec, { ...outcome, violation });

@@ -1,28 +1,24 @@
 /** The checks of a lab's stage. Their effort is counted in events, so a seed gives the same verdict on every machine. */
 import { fuzz } from '../../harness/conformance/checks/fuzz.ts';
-import { refine } from '../../harness/conformance/checks/refine.ts';
 import { replay, replayEvents } from '../../harness/conformance/checks/replay.ts';
+import { searchScenarios } from '../../harness/conformance/checks/replay-scenarios.ts';
 import type { Model } from '../../harness/conformance/model/model.ts';
 import { notCheckedRemark } from '../../harness/conformance/result/accounts.ts';
 import type { Failure } from '../../harness/conformance/result/result.ts';
 import { roundsMax } from '../../harness/conformance/run/rounds.ts';
+import { stageOf } from '../../harness/conformance/run/stage.ts';
 import { orThrown } from '../../harness/conformance/run/step-checker.ts';
 import { inVariation } from '../../harness/conformance/run/variation.ts';
 import { apply } from '../../harness/simulation/apply.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
-import {
-  type Check,
-  modelCheck,
-  type Outcome,
-  type Report,
-  runInOrder,
-  shownFailure,
-} from './check-edits.ts';
+import { type Check, type Outcome, type Report, runInOrder, shownFailure } from './check-edits.ts';
+import { checkInvariant, checkModule } from './check-module.ts';
 import { type Script, shownStepsMax } from './data.ts';
+import { adviceOn, firstStateProblem } from './module-mismatch.ts';
 import { similarEvent } from './observe.ts';
 import type { Player } from './player.ts';
-import { plural, sentence } from './words.ts';
+import { plural } from './words.ts';
 
 /** A run that an earlier draft has failed. Stages are counted from 0. */
 export interface Regression extends Script {
@@ -33,6 +29,8 @@ export interface LabPlan {
   readonly stage: number;
   readonly seed: number;
   readonly regressions: readonly Regression[];
+  /** Whether the learner's module has passed, or was edited since. Without one, code is checked alone. */
+  readonly module?: 'passed' | 'edited' | undefined;
   /** Of the guided search. */
   readonly events?: number;
   readonly shrinkTriesMax?: number;
@@ -42,21 +40,41 @@ export interface LabPlan {
 const searchEvents = 50_000;
 const brief = { buildsReport: false, shrinkTriesMax: 500 };
 
-/** A stage has the faults of all earlier ones, so their regression runs are runs of this stage too. */
+export const subjects = {
+  regressions: 'Regression runs',
+  random: 'Random runs',
+  directed: 'Directed runs',
+  checker: 'Model checker',
+  module: 'Your module',
+  guided: 'Guided search',
+} as const;
+
+/** The quick checks come first. A stage has the faults of all earlier ones, and so their regression runs. */
 export function checkLab(lab: Player, plan: LabPlan, report: Report): Promise<void> {
-  const { file = '', check = '' } = lab.data.stages?.[plan.stage] ?? {};
+  const { stages = [] } = lab.data;
+  const { id, check = '', comparison } = stages[plan.stage] ?? {};
+  const byChecker = (config: string): Check => [
+    subjects.checker,
+    (onProgress) =>
+      id === 'invariant' ? checkInvariant(lab, config) : checkModule(lab, config, onProgress),
+  ];
+  if (comparison === undefined) return runInOrder(lab, [byChecker(check)], report);
   const player = lab.withModel(check);
   const known = plan.regressions.filter(({ stage }) => stage <= plan.stage);
-  const ofCode: readonly Check[] = [
-    ['Regression runs', () => repeat(player, known)],
-    ['Guided search', () => searchShort(player, plan)],
-    ['Random runs', () => playRandom(player, plan)],
+  const ofModule = stages.find((stage) => stage.id === 'module')?.check ?? '';
+  const checks: readonly (Check | false)[] = [
+    known.length > 0 && [subjects.regressions, () => repeat(player, known)],
+    [subjects.random, () => shortest(playRandom, player, plan)],
+    [subjects.directed, () => playDirected(player, plan)],
+    plan.module !== undefined && [subjects.module, () => compare(lab.withModel(comparison), plan)],
+    plan.module === 'edited' && byChecker(ofModule),
+    [subjects.guided, () => shortest(search, player, plan)],
   ];
-  const ofSpecification: Check = check.endsWith('.cfg')
-    ? ['Model checker', (onProgress) => modelCheck(lab, check, onProgress)]
-    : ['Refinement', () => compare(player)];
-  const checks = file.endsWith('.ts') ? ofCode.slice(known.length > 0 ? 0 : 1) : [ofSpecification];
-  return runInOrder(lab, checks, report);
+  return runInOrder(
+    lab,
+    checks.filter((each) => each !== false),
+    report,
+  );
 }
 
 const isNondeterminism = (failure: Failure | undefined): boolean =>
@@ -104,7 +122,7 @@ function adapted({ replay: { protocol, options } }: Model, { events }: Script): 
 }
 
 async function playRandom(player: Player, plan: LabPlan): Promise<Outcome> {
-  const model = await player.model();
+  const model = { ...(await player.model()), scenarios: [] };
   const options = { ...brief, ...plan, roundsMax, twice: true };
   const result = replay(model, player.spec(model.replay.config), options);
   const { verdict, failure, histories, outcomes, faults, shortfalls } = result;
@@ -117,9 +135,33 @@ async function playRandom(player: Player, plan: LabPlan): Promise<Outcome> {
   return { verdict, words: `${[passed + calls, ...remarks].join('; ')}.` };
 }
 
+/** The stage's runs by links, of silence and of length. One that fits the stage's bounds is shrunk. */
+async function playDirected(player: Player, plan: LabPlan): Promise<Outcome> {
+  const model = await player.model();
+  const spec = player.spec(model.replay.config);
+  const options = { ...brief, ...plan, shrinks: true };
+  let unjudged = 0;
+  for (const scenario of model.scenarios ?? []) {
+    const count = (run: { readonly unjudged: string | undefined }): void => {
+      if (run.unjudged !== undefined) unjudged += 1;
+    };
+    const failure = searchScenarios(stageOf(model, spec), [scenario], count, options);
+    if (failure === undefined) continue;
+    const shrunk = replayEvents(model, spec, failure.events, options);
+    const outcome = await refutation(player, shrunk ?? failure);
+    return { ...outcome, words: `${outcome.words} Found in the run “${scenario.name}”.` };
+  }
+  if (unjudged > 0)
+    return { verdict: 'unknown', words: `${plural(unjudged, 'run')} could not be checked.` };
+  return {
+    verdict: 'ok',
+    words: `No violation in ${plural(model.scenarios?.length ?? 0, 'run')}.`,
+  };
+}
+
 /** Shrinking can end in a long run from which no event can go. A second search may then find a shorter one. */
-async function searchShort(player: Player, plan: LabPlan): Promise<Outcome> {
-  const first = await search(player, plan);
+async function shortest(find: typeof search, player: Player, plan: LabPlan): Promise<Outcome> {
+  const first = await find(player, plan);
   const length = first.recording?.frames.length ?? 0;
   if (length <= shownStepsMax || plan.shrinkTriesMax === 0) return first;
   const second = await search(player, { ...plan, seed: plan.seed + 1 });
@@ -142,18 +184,20 @@ async function search(player: Player, plan: LabPlan): Promise<Outcome> {
   return { verdict: 'ok', words };
 }
 
-async function compare(player: Player): Promise<Outcome> {
+/** Random runs in which each step must be one of the learner's module. */
+async function compare(player: Player, plan: LabPlan): Promise<Outcome> {
   const model = await player.model();
-  const result = refine(model, player.spec(model.refine.config), { ...brief, failFast: true });
-  const { verdict, failure, missing, steps, edges, specStates } = result;
-  const [extra] = missing;
-  if (extra !== undefined) {
-    const words = `The action allows too much. In the state below, ${extra.action}${extra.args} can make a change that the code does not make. Is a guard missing, or a condition too weak?`;
-    return { verdict: 'violation', words, detail: extra.state };
+  const spec = player.spec(model.replay.config);
+  const problem = firstStateProblem(model, spec);
+  if (problem !== undefined) return { verdict: 'violation', words: problem };
+  const result = replay(model, spec, { ...brief, ...plan, roundsMax });
+  const { verdict, failure, histories, shortfalls } = result;
+  if (failure !== undefined) {
+    // The run may pass without the module, so it is no regression run.
+    const { script: _, ...outcome } = await refutation(player, failure);
+    return { ...outcome, ...adviceOn(outcome, failure) };
   }
-  if (failure?.kind === 'exception') return { verdict: 'error', words: sentence(failure.summary) };
-  if (failure) return shownFailure(player, failure);
-  if (verdict !== 'ok') return { verdict: 'unknown', words: 'The comparison is incomplete.' };
-  const both = `In all ${plural(specStates, 'state')}, the specification allows the code's ${plural(steps, 'step')}, and the code makes the specification's ${plural(edges, 'change')}`;
-  return { verdict, words: `${[both, notCheckedRemark(result)].filter(Boolean).join('; ')}.` };
+  const passed = `It allows every step of your code in ${plural(histories, 'run')}`;
+  if (verdict !== 'ok') return { verdict: 'unknown', words: `${passed}, but ${shortfalls[0]}.` };
+  return { verdict, words: `${passed}.` };
 }

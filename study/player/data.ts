@@ -5,6 +5,7 @@
  */
 import type { Variation } from '../../harness/conformance/model/settings.ts';
 import type { Event } from '../../harness/simulation/event.ts';
+import type { LabStage } from '../../scripts/new/lab-stage.ts';
 
 /**
  * The kind of state that a line touches. It links lines of the specification with lines of the code
@@ -132,8 +133,10 @@ export interface ProtocolData {
   /** By path: the specification's modules and configurations, the sources, and the files that the README links to. */
   readonly texts: readonly (readonly [path: string, text: string])[];
   readonly configs: readonly ConfigData[];
-  /** For each stage of a lab: the file that the learner edits, and the model or configuration that checks it. */
-  readonly stages?: readonly { readonly file: string; readonly check: string }[];
+  /** A lab's stages, the class that each of its nodes runs, and the limit of its model checker. */
+  readonly stages?: readonly LabStage[];
+  readonly classes?: Readonly<Record<string, string>>;
+  readonly statesMax?: number;
 }
 
 /** The fields of a page's data that a specification without code leaves empty. */

@@ -115,6 +115,7 @@ export function framesOf(
       occasion: occasionOf(step),
       pairs,
       alone: pairs.length > 0 ? undefined : ran.at(-1),
+      handler: handlerOf(step),
       changes: changesIn(change(step.before), variables, step),
       ...(hasSpecification(model.replay)
         ? { tables: stateTables(change(worldAt(play, since)), [...step.after.nodes.keys()]) }
@@ -149,6 +150,14 @@ function sentenceAt({ run, model }: Play, stops: readonly number[], stop: number
   return hasThrown && step.ignored && step === run.steps.at(-1)
     ? exceptionSentence(step, model.lesson)
     : sentenceOf(step, run.steps[causeOf(run.steps, stops, stop) ?? -1], model.lesson);
+}
+
+function handlerOf({ event }: Applied): Frame['handler'] {
+  if (event.type === 'deliver') return { node: event.message.dest, input: event.message.type };
+  if (event.type === 'input') return { node: event.node, input: String(Object(event.input).type) };
+  const inputs: Record<string, string> = { call: 'Call', timer: 'Timeout', restart: 'Restart' };
+  const input = inputs[event.type];
+  return input !== undefined && 'node' in event ? { node: event.node, input } : undefined;
 }
 
 /** The correct code's world and picture at each stop. `later` is its last world, if it has run on. */

@@ -71,6 +71,8 @@ export interface Frame extends View {
   readonly pairs: readonly Pair[];
   /** The function that ran in a stuttering step. */
   readonly alone?: TaggedFunction | undefined;
+  /** The node that has handled an input, and its kind: the type of a message, or `Call`. */
+  readonly handler?: { readonly node: string; readonly input: string } | undefined;
   readonly changes: readonly ChangeRow[];
   /** Set for a counterexample, in which no code runs. */
   readonly isSpecificationOnly?: true;

@@ -1,19 +1,16 @@
 /** What a learner may write in each lab: the solution of each stage, and model-labelled mistakes. */
-import type { LabFolder } from '../../scripts/new/lab-files.ts';
+import { type LabFolder, solutionOf as solutionFile } from '../../scripts/new/lab-files.ts';
 
-type Edit = readonly [find: string | RegExp, replace: string];
+export type Edit = readonly [find: string | RegExp, replace: string];
 
 interface Answers {
   /** For each stage but the first, the edits that take its solution back to that of the stage before. */
   readonly undo: readonly (readonly Edit[])[];
   /** Each is an edit of the solution of a stage, counted from 1, which must then fail. */
   readonly mistakes: Readonly<Record<string, readonly [stage: number, ...edits: Edit[]]>>;
-  /** The edits that complete the module. */
-  readonly module: readonly Edit[];
 }
 
 const body = (...lines: string[]): string => lines.map((line) => `  /\\ ${line}`).join('\n');
-const action = (...lines: string[]): Edit[] => [[/.*Replace this line\./, body(...lines)]];
 const define = (name: string, ...lines: string[]): Edit => [
   new RegExp(`(?<=${name}\\(c\\) ==\n)(  .*\n)+`),
   `${body(...lines)}\n`,
@@ -25,12 +22,6 @@ const countsVotes: Edit = [/add\(source\)(?=;\s+if)/, 'add(String(this.heard.siz
 
 export const answers: Readonly<Record<string, Answers>> = {
   'lab-lock': {
-    module: [
-      define('Request', "queue' = Append(queue, c)", 'UNCHANGED owner'),
-      define('Grant', 'owner = None', 'Head(queue) = c', "owner' = c", "queue' = Tail(queue)"),
-      define('Release', ownRelease, 'UNCHANGED queue'),
-      define('Expire', "owner' = None", 'UNCHANGED queue'),
-    ],
     undo: [
       [['Head(queue) = c', 'TRUE']],
       [define('Expire', 'UNCHANGED <<owner, queue>>')],
@@ -45,12 +36,6 @@ export const answers: Readonly<Record<string, Answers>> = {
     },
   },
   'lab-counter': {
-    module: action(
-      'id > last[c]',
-      "total' = total + 1",
-      "last' = [last EXCEPT ![c] = id]",
-      "result' = [result EXCEPT ![c] = total + 1]",
-    ),
     undo: [[noTimer], [noLastSave], [['this.save();', '']]],
     mistakes: {
       'knows only the last id': [1, ['id <= this', 'id === this']],
@@ -59,21 +44,20 @@ export const answers: Readonly<Record<string, Answers>> = {
       'repeats the current total': [2, ['this.result[source]', 'this.total']],
       'retries with a new id': [2, ['{ id: this.id }', '{ id: ++this.id }']],
       'replies before it saves': [3, noLastSave, ['[source] });', '$& this.save();']],
-      'has no guard': [5, ['id > last[c]', 'TRUE']],
-      'has too strong a guard': [5, ['id > last[c]', 'id = last[c] + 1']],
-      'skips only the first id': [5, ['id > last[c]', 'last[c] \\in {0, id - 1}']],
-      'stores the old total': [5, ['= total + 1]', '= total]']],
+      'gives up after five retries': [
+        2,
+        ['id = 0;', '$& tries = 0;'],
+        ['id += 1;', '$& this.tries = 0;'],
+        ['operation === null', '$& || ++this.tries > 6'],
+      ],
+      'compares ids as text': [1, ['id <= this.last[c]!', 'String(id) <= String(this.last[c])']],
     },
   },
   'lab-register': {
-    module: action(
-      'c.version > copy.version \\/ (c.version = copy.version /\\ c.writer > copy.writer)',
-      "copy' = c",
-    ),
     undo: [
       [noTimer],
       [noLastSave],
-      [['length > 1', 'length > 0']],
+      [['size > 1', 'size > 0']],
       [["this.begin('Store', this.copy)", 'this.answer(this.copy.value)']],
       [
         [
@@ -85,22 +69,22 @@ export const answers: Readonly<Record<string, Answers>> = {
     mistakes: {
       'counts copies of a reply': [
         4,
-        [/filter\(.*\)/, 'slice(1)'],
-        ['send(this.missing', 'send(servers'],
+        ['delete(source)', 'delete([...this.missing][0])'],
+        ['send([...this.missing]', 'send(servers'],
       ],
       'accepts old replies': [4, [' || id !== this.id', '']],
       'stores blindly': [4, [/if \(c\.version.*/g, '']],
-      'replies before it saves': [4, noLastSave, ['{ id });', '$& this.save();']],
-      'waits for one server': [4, ['length > 1', 'length > 2']],
+      'replies before it saves': [4, noLastSave, ['{ id, copy: empty });', '$& this.save();']],
+      'waits for one server': [4, ['size > 1', 'size > 2']],
       'breaks no tie': [6, ['? 1 : 2', '? 1 : 1']],
-      'replaces an equal version': [7, ['c.writer >', 'c.writer >=']],
+      'breaks no tie when it reads': [6, [' || copy.writer - this.copy.writer', '']],
+      'compares versions as text': [
+        6,
+        ['c.version < version', 'String(c.version) < String(version)'],
+      ],
     },
   },
   'lab-commit': {
-    module: action(
-      'phase = "Prepare"',
-      `IF heard \\cup {source} = Database THEN phase' = "Commit" /\\ heard' = {} ELSE heard' = heard \\cup {source} /\\ UNCHANGED phase`,
-    ),
     undo: [[countsVotes], [noTimer], [noLastSave]],
     mistakes: {
       'always aborts': [1, ['this.prepare()', 'false']],
@@ -120,14 +104,17 @@ export const answers: Readonly<Record<string, Answers>> = {
       'sends the decision once': [3, ['this.setTimer', "if (this.phase === 'Prepare') $&"]],
       'aborts in doubt': [3, [/onPrepare.*/, 'onTimeout() { this.abort(); } $& this.setTimer();']],
       'announces before it saves': [4, [/(this.save\(\);)\s+(.*)/, '$2 $1']],
-      'counts one vote twice': [5, ['heard \\cup {source} = Database', 'heard # {}']],
-      'may abort on a yes': [5, ['Yes(source) ==', '$& No(source) \\/']],
-      'counts votes after the decision': [5, [/phase = "Prepare"(?=\s+.. IF)/, 'TRUE']],
+      'aborts after ten timeouts in doubt': [
+        1,
+        [
+          /onPrepare.*/,
+          "n = 0; onTimeout() { if (this.status === 'prepared') ++this.n > 10 ? this.abort() : this.setTimer(); } $& this.setTimer();",
+        ],
+      ],
     },
   },
   'lab-election': {
-    module: action('t > term', "term' = t", `role' = "follower"`, "votedFor' = candidate"),
-    undo: [[[' && term === this.term)', ')']], [noTimer], [[/this\.save\(\);/g, '']]],
+    undo: [[[' || term !== this.term', '']], [noTimer], [[/this\.save\(\);/g, '']]],
     mistakes: {
       'elects itself': [1, ["this.role = 'candidate'", "this.role = 'leader'"]],
       'does not step down': [2, ["this.role = 'follower';", '']],
@@ -139,12 +126,33 @@ export const answers: Readonly<Record<string, Answers>> = {
         4,
         [/onTimeout\(\):.*/, 'onRestart() { this.mute = true; } $& if (this.mute) return;'],
       ],
-      'votes for any candidate': [5, ['= candidate', '\\in {"s2", "s3"}']],
-      'adds a step to Next': [
-        5,
-        ['\\/ Win', `$& \\/ (term' = 0 /\\ UNCHANGED <<role, votedFor>>)`],
+      'leads after ten timeouts': [
+        1,
+        ['term = 0;', '$& n = 0;'],
+        ['term += 1;', '$& this.n = 0;'],
+        ['const others', "if (++this.n > 10) this.role = 'leader'; $&"],
       ],
-      'keeps its role': [5, [`role' = "follower"`, 'UNCHANGED role']],
+    },
+  },
+  'lab-log': {
+    undo: [
+      [noTimer],
+      [['isUpToDate ? source : null', 'source']],
+      [[/this\.save\(\);/g, '']],
+      [['if (this.log[length - 1]?.term === this.term) ', '']],
+    ],
+    mistakes: {
+      'lets a late message shorten the log': [1, ['if (!isKnown) ', '']],
+      'commits at once': [
+        1,
+        [
+          'this.awaited = { index: this.log.length, term: this.term };',
+          '$& this.commitUpTo(this.log.length);',
+        ],
+      ],
+      'follows an old leader': [3, ['if (term < this.term) return;', '']],
+      'answers for the entry of another leader': [3, [' && term === this.awaited.term', '']],
+      'compares only the lengths of logs': [5, ['lastTerm - this.lastTerm() || ', '']],
     },
   },
 };
@@ -157,10 +165,8 @@ export function edited(text: string, edits: readonly Edit[]): string {
   }, text);
 }
 
-/** `stage` is counted from 0. */
+/** Of a numbered stage, counted from 0. */
 export function solutionOf({ name, files, stages }: LabFolder, stage: number): string {
-  const { undo, module } = answers[name]!;
-  const { file } = stages[stage]!;
-  const whole = file.endsWith('.ts') ? files.get('solution.ts')! : edited(files.get(file)!, module);
-  return edited(whole, undo.slice(stage).reverse().flat());
+  const whole = files.get(solutionFile(stages[stage]!))!;
+  return edited(whole, answers[name]!.undo.slice(stage).reverse().flat());
 }

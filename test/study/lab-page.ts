@@ -3,6 +3,7 @@ import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { labFolder } from '../../scripts/new/lab-files.ts';
 import { solutionOf } from './lab-answers.ts';
+import { solvedText } from './lab-grade.ts';
 import { check, clickFor, follow, reload, type Site, textOf, textsOf, write } from './open-site.ts';
 
 const lab = labFolder('lab-commit');
@@ -10,7 +11,7 @@ const lab = labFolder('lab-commit');
 export function testLabPage(site: Site): void {
   let page: Page;
   beforeAll(async () => {
-    page = await site.open('lab-commit.html');
+    page = await site.open('lab-commit.html#stage=1');
   });
   afterAll(async () => {
     await page?.close();
@@ -21,6 +22,7 @@ export function testLabPage(site: Site): void {
     await page.setViewport({ width: 420, height: 900 });
     expect(await check(page)).toBe('violation');
     expect(await textsOf(page, '#results .node b')).toEqual(['coordinator', 'db1', 'db2']);
+    await page.waitForSelector('.cm-ran');
     await page.waitForSelector('#results .stepper.moving .verdict');
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(420);
   });
@@ -40,16 +42,32 @@ export function testLabPage(site: Site): void {
     await write(page, solutionOf(lab, 0));
     await reload(page);
     expect(await check(page)).toBe('ok');
-    expect(await textOf(page, '#results')).toMatch(/1 run that failed before.*events.*crash \d+×/);
+    expect(await textOf(page, '#results')).toMatch(/1 run that failed before.*crash \d+×.*events/);
+    expect(await textOf(page, '#passed')).toMatch(/Once your module has passed/);
     await clickFor(page, '#passed a');
     expect(await textsOf(page, '.stages :is(.solved, [aria-current]) b')).toEqual(['1', '2']);
   });
 
-  test('grades the action beside its method', async () => {
-    await follow(page, '#stage=5');
-    expect(await textOf(page, '.task:not([hidden]) .ts')).toMatch(/^onYes/);
-    await write(page, solutionOf(lab, 4));
+  test('begins with the invariant, and its last hint loads the solution', async () => {
+    await follow(page, '#stage=invariant');
+    expect(await check(page)).toBe('violation');
+    const closed = '.task:not([hidden]) details:not([open]) > summary';
+    while (await page.$(closed)) await page.click(closed);
+    await page.click('.task:not([hidden]) [data-load]');
     expect(await check(page)).toBe('ok');
+  });
+
+  test('steps through the module, and compares the code with it once it has passed', async () => {
+    await follow(page, '#stage=module');
+    await write(page, solvedText(lab, 'module').replaceAll('heard', 'replied'));
+    await page.click('#walk');
+    await page.waitForSelector('[data-choice]');
+    expect(await textsOf(page, '[data-choice] b')).toContain('Call');
+    expect(await check(page)).toBe('ok');
+    expect(await textsOf(page, '.stages .solved b')).toEqual(['Invariant', 'Module']);
+    await follow(page, '#stage=1');
+    expect(await check(page)).toBe('violation');
+    expect(await textOf(page, '#results')).toMatch(/no node has as a field: replied/);
   });
 
   const type = async (tab: Page, text: string): Promise<void> => {
@@ -70,17 +88,18 @@ export function testLabPage(site: Site): void {
 
   test('opens a draft as version 0.3.0 stored it, until it is discarded', async () => {
     await follow(page, '#stage=1');
-    const drafts = { [await textOf(page, '#file')]: '// stored' };
+    const drafts = { 'commit.ts': '// stored', 'Commit.tla': '\\* action' };
     await page.evaluate(
       (record) => {
         localStorage.clear();
         localStorage.setItem('lockstep lab-commit', record);
       },
-      JSON.stringify({ drafts, passed: [0], regressions: [] }),
+      JSON.stringify({ drafts, passed: [0, 4], regressions: [] }),
     );
     await reload(page);
     expect(await textOf(page, '.cm-content')).toBe('// stored');
     expect(await textsOf(page, '.stages .solved b')).toEqual(['1']);
+    expect(await textOf(page, '#module')).toBe('\\* action');
     await type(page, '1');
     page.once('dialog', (dialog) => dialog.accept());
     await page.click('#reset');
@@ -93,7 +112,7 @@ export function testLabPage(site: Site): void {
     await type(other, 'second');
     await reload(page);
     expect(await textOf(page, '.cm-content')).toContain('first');
-    await follow(page, '#stage=5');
+    await follow(page, '#stage=module');
     // A write reaches the other tabs' storage only later.
     await shows(page, 'second');
     await type(page, 'third');

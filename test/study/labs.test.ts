@@ -1,39 +1,27 @@
-/** The grading of the labs, without a browser. The nightly suite has five seeds. */
-import { readFileSync, writeFileSync } from 'node:fs';
+/** The grading of the labs' numbered stages, without a browser. The nightly suite has five seeds. */
+import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { grammarFiles } from '../../harness/files.ts';
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
-import { type LabFolder, labFolder, labNames } from '../../scripts/new/lab-files.ts';
-import { collectLab } from '../../study/collect/lab-data.ts';
-import type { CheckResult } from '../../study/player/check-edits.ts';
-import { checkLab, type LabPlan } from '../../study/player/check-lab.ts';
+import { labFolder, labNames } from '../../scripts/new/lab-files.ts';
 import { shownStepsMax } from '../../study/player/data.ts';
-import { createPlayer } from '../../study/player/player.ts';
 import { OwnFolder } from '../cli/own-folder.ts';
 import { isNightly } from '../effort.ts';
 import { answers, edited, solutionOf } from './lab-answers.ts';
+import { grade, indexOf, solvedText, withModule } from './lab-grade.ts';
 
 const seeds = isNightly ? [1, 2, 3, 4, 5] : [1];
 
 beforeAll(() => loadGrammar(grammarFiles));
 
-/** The last result that is not `ok`, or else the last one. */
-async function grade(lab: LabFolder, text: string, given: Partial<LabPlan>): Promise<CheckResult> {
-  const plan = { stage: 0, seed: 1, regressions: [], ...given };
-  const files = new Map(lab.files).set(lab.stages[plan.stage]!.file, text);
-  const data = await collectLab({ ...lab, files });
-  const results: CheckResult[] = [];
-  const player = createPlayer(data, () => import('../../harness/model-api.ts'));
-  await checkLab(player, plan, (result) => results.push(result));
-  return results.findLast(({ verdict }) => !/ok|running/.test(verdict)) ?? results.at(-1)!;
-}
-
 describe.each(labNames.flatMap((name) => seeds.map((seed) => [name, seed] as const)))(
   '%s with seed %i',
   (name, seed) => {
     const lab = labFolder(name);
-    const stages = lab.stages.map(({ file }, stage) => ({ file, stage, number: stage + 1 }));
+    const stages = lab.stages
+      .slice(0, -2)
+      .map(({ file }, stage) => ({ file, stage, number: stage + 1 }));
 
     test.each(stages)('stage $number passes its solution', async ({ stage }) => {
       const { verdict, words } = await grade(lab, solutionOf(lab, stage), {
@@ -44,15 +32,13 @@ describe.each(labNames.flatMap((name) => seeds.map((seed) => [name, seed] as con
       expect(verdict, words).toBe('ok');
     });
 
-    // With the page's whole budget of events.
-    test.runIf(isNightly).each(stages)(
-      'stage $number passes the whole solution',
-      async ({ file, stage }) => {
-        const text = solutionOf(
-          lab,
-          stages.findLastIndex((each) => each.file === file),
-        );
-        expect((await grade(lab, text, { stage, seed })).verdict).toBe('ok');
+    // At night with the page's whole budget of events.
+    test.each(stages.slice(isNightly ? 0 : -1))(
+      "stage $number passes the whole solution, against the module's solution",
+      async ({ stage }) => {
+        const plan = { stage, seed, module: 'passed', ...(!isNightly && { events: 500 }) } as const;
+        const { verdict, words } = await grade(withModule(lab), solvedText(lab, '1'), plan);
+        expect(verdict, words).toBe('ok');
       },
     );
 
@@ -81,7 +67,7 @@ describe.each(labNames.flatMap((name) => seeds.map((seed) => [name, seed] as con
       test(`refutes an empty ${method}`, async () => {
         const text = edited(solution, [[head, '$& return;']]);
         const { verdict } = await grade(lab, text, {
-          stage: stages.length - 2,
+          stage: stages.length - 1,
           seed,
           shrinkTriesMax: 0,
         });
@@ -94,51 +80,21 @@ test.each([
   ['lab-lock', 'owner = None\n', 'owner != c\n', /is written #/],
   ['lab-lock', 'owner = None\n', 'owner == None\n', /equality is written =/],
   ['lab-lock', 'UNCHANGED owner', 'TRUE', /UNCHANGED owner/],
-  ['lab-counter', 'id > last[c]', 'last[c] != id', /is written #/],
-  ['lab-counter', 'id > last[c]', 'last[c] !== id', /is written #/],
-  ['lab-counter', 'id > last[c]', 'last[c] == id - 1', /equality is written =/],
-  ['lab-counter', 'id > last[c]', 'id === 1', /equality is written =/],
-  ['lab-counter', 'id > last[c]', '(id > 0) && (id > last[c])', /is written \/\\/],
-  ['lab-counter', 'id > last[c]', 'id > 2 || id > last[c]', /is written \\\//],
+  ['lab-counter', 'm.id > last[m.source]', 'm.id != 0', /is written #/],
+  ['lab-counter', 'm.id > last[m.source]', 'm.id !== 0', /is written #/],
+  ['lab-counter', 'm.id > last[m.source]', 'last[m.source] == m.id - 1', /equality is written =/],
+  ['lab-counter', 'm.id > last[m.source]', 'm.id === 1', /equality is written =/],
+  ['lab-counter', 'm.id > last[m.source]', '(m.id > 0) && (m.id < 9)', /is written \/\\/],
+  ['lab-counter', 'm.id > last[m.source]', 'm.id > 2 || m.id < 1', /is written \\\//],
   ['lab-counter', "total' = total + 1", 'total += 1', /x' = x \+ 1/],
-  ['lab-counter', "last' = [last EXCEPT ![c] = id]", "last[c]' = id", /EXCEPT/],
-  ['lab-commit', ' /\\ UNCHANGED phase', '', /UNCHANGED phase/],
-  ['lab-election', `role' = "follower"`, "role' = 'follower'", /double quotes/],
+  ['lab-counter', "id' = [id EXCEPT ![c] = id[c] + 1]", "id[c]' = 1", /EXCEPT/],
+  ['lab-commit', 'answer, phase, heard>>', 'answer, heard>>', /UNCHANGED phase/],
+  ['lab-election', 'm.type = "Vote"', "m.type = 'Vote'", /double quotes/],
 ])('%s says what to write if %j is written %j', async (name, find, slip, advice) => {
   const lab = labFolder(name);
-  const stage = lab.stages.length - 1;
-  const { words } = await grade(lab, edited(solutionOf(lab, stage), [[find, slip]]), { stage });
-  expect(words).toMatch(advice);
-});
-
-test.each([
-  [
-    'lab-election',
-    'with a helper',
-    [
-      ['Grant(', 'Give('],
-      ['Next ==', 'Grant(c, t) == Give(c, t)\n$&'],
-    ],
-  ],
-  [
-    'lab-commit',
-    'that leaves out a step without a change',
-    [['Yes(source) ==', '$&\n  /\\ source \\notin heard']],
-  ],
-  [
-    'lab-lock',
-    'with a third variable',
-    [
-      [/VARIABLES|service == <</g, '$& z,'],
-      ['Init ==', '$& z = 0 /\\'],
-      [/\(c\) ==/g, "$&\n  /\\ z' = 0"],
-    ],
-  ],
-] as const)('%s passes a specification %s', async (name, _, edits) => {
-  const lab = labFolder(name);
-  const stage = lab.stages.length - 1;
-  const { verdict, words } = await grade(lab, edited(solutionOf(lab, stage), edits), { stage });
-  expect(verdict, words).toBe('ok');
+  const id = name === 'lab-lock' ? '4' : 'module';
+  const text = edited(solvedText(lab, id), [[find, slip]]);
+  expect((await grade(lab, text, { stage: indexOf(lab, id) })).words).toMatch(advice);
 });
 
 describe('the counter', () => {
@@ -182,20 +138,29 @@ describe('the counter', () => {
 });
 
 test.each([
-  ['lab-lock', 0],
-  ['lab-counter', 0],
-  ['lab-commit', 4],
-])('lockstep new %s writes a README whose command grades a stage', async (name, stage) => {
-  const [own, lab] = [new OwnFolder(), labFolder(name)];
+  ['lab-lock', 'Invariant'],
+  ['lab-lock', 'Stage 1'],
+  ['lab-commit', 'Module'],
+  ['lab-counter', 'Stage 1'],
+])('lockstep new %s writes a README whose commands grade %s', async (name, heading) => {
+  const own = new OwnFolder();
   onTestFinished(() => own.remove());
   await own.run('new', name);
-  const readme = readFileSync(join(own.path, name, 'README.md'), 'utf8');
-  const [, file = '', command = ''] =
-    [...readme.matchAll(/Edit `(.*?)`.*`npx lockstep (.*)`/g)][stage] ?? [];
-  const words = command
-    .replace(/--events \d+/, '--events 3000 --seed 1 --jobs 1 --no-shrink')
-    .split(' ');
-  expect(await own.run(...words)).toMatchObject({ status: 12 });
-  writeFileSync(join(own.path, name, file), solutionOf(lab, stage));
-  expect(await own.run(...words)).toMatchObject({ status: 0 });
+  const inFolder = (file: string): string => join(own.path, name, file);
+  const section = readFileSync(inFolder('README.md'), 'utf8').split(`## ${heading}:`)[1] ?? '';
+  const [, file = '', solution = '', block = ''] =
+    /Edit `(.*?)`.*?`(.*?)`.*\n\n```sh\n([^`]*)\n/.exec(section) ?? [];
+  const commands = block.split('\n').map((line) =>
+    line
+      .replace(/--events \d+/, '--events 1000 --seed 1 --jobs 1')
+      .split(' ')
+      .slice(2),
+  );
+  expect(await own.run(...commands[0]!)).toMatchObject({ status: file === 'Commit.tla' ? 10 : 12 });
+  copyFileSync(inFolder(solution), inFolder(file));
+  if (file === 'counter.ts') {
+    expect((await own.run(...commands[1]!)).status).toBe(12);
+    copyFileSync(inFolder('solution/Counter.tla'), inFolder('Counter.tla'));
+  }
+  for (const words of commands) expect(await own.run(...words)).toMatchObject({ status: 0 });
 });

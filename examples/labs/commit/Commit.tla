@@ -1,24 +1,24 @@
 ---- MODULE Commit ----
-\* The coordinator. Any vote may arrive at any time, also twice.
-EXTENDS Naturals, FiniteSets
+\* The node "coordinator", and two databases.
+EXTENDS Network
 
 Database == {"db1", "db2"}
 
 VARIABLES
-  phase,  \* "Prepare", "Commit" or "Abort"
-  heard   \* the databases that have replied in this phase
+  status,  \* status[d]: "working", "prepared", "committed" or "aborted"
+  answer   \* what the coordinator has said: "none", "committed" or "aborted"
 
-Init == phase = "Prepare" /\ heard = {}
+Init ==
+  /\ status = [d \in Database |-> "working"]
+  /\ answer = "none"
+  /\ messages = {}
 
-\* A vote against arrives.
-No(source) ==
-  /\ phase = "Prepare"
-  /\ phase' = "Abort"
-  /\ heard' = {}
+\* A database that has not prepared loses its work.
+Abort(d) ==
+  /\ status[d] = "working"
+  /\ status' = [status EXCEPT ![d] = "aborted"]
+  /\ UNCHANGED <<answer, messages>>
 
-\* A vote in favour arrives.
-Yes(source) ==
-  /\ UNCHANGED <<phase, heard>>  \* Replace this line.
-
-Next == \E source \in Database : Yes(source) \/ No(source)
+Next ==
+  \/ \E d \in Database : Abort(d)
 ====

@@ -31,7 +31,6 @@ export class Coordinator extends Node {
     this.onTimeout();
   }
 
-  /** @spec Commit!Yes */
   onYes({ source }: Message): void {
     if (this.phase !== 'Prepare') return;
     this.heard.add(source);

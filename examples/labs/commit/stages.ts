@@ -7,10 +7,10 @@ import {
   openOperations,
   type World,
 } from 'lockstep/model';
-import { actionStage, codeStages, crashes, protocolOf } from '../lab.ts';
+import { silentRuns } from '../directed-runs.ts';
+import { codeStages, comparedWith, crashes, protocolOf } from '../lab.ts';
 import { Coordinator, Participant } from './commit.ts';
 import type { Database } from './database.ts';
-import { Coordinator as Solved } from './solution.ts';
 
 const databases = ['db1', 'db2'];
 const roles = { coordinator: Coordinator, db1: Participant, db2: Participant };
@@ -22,8 +22,9 @@ const statusesIn = ({ nodes }: World): readonly string[] =>
 const answersIn = ({ history }: World): readonly unknown[] =>
   history.flatMap(({ outcome }) => (outcome?.type === 'ok' ? [outcome.output] : []));
 
-const calls = (world: World): readonly Event[] =>
-  freeClients(world, 1).map((node) => call(node, { type: 'commit' }));
+const commit = call('coordinator', { type: 'commit' });
+
+const calls = (world: World): readonly Event[] => freeClients(world, 1).map(() => commit);
 
 /** A run has few messages, and rarely loses one twice. So those to a prepared database are lost more often. */
 function withLosses(world: World): readonly Event[] {
@@ -68,38 +69,40 @@ const invariants = [
   ),
 ];
 
-export const stages = [
-  ...codeStages(
+export const stages = codeStages(
+  {
+    name: 'lab-commit',
+    replay: {
+      protocol: protocolOf(roles, ['coordinator']),
+      workload: calls,
+      faults: [],
+      eventsMax: 25,
+      settled,
+    },
+    invariants,
+    condition: {
+      name: "the answer is 'committed' or 'aborted'",
+      judge: ({ world }) => answersIn(world).every(isFinal),
+    },
+  },
+  [
     {
-      name: 'lab-commit',
-      replay: {
-        protocol: protocolOf(roles, ['coordinator']),
-        workload: calls,
-        faults: [],
-        eventsMax: 25,
-        settled,
-      },
-      invariants,
-      condition: {
-        name: "the answer is 'committed' or 'aborted'",
-        judge: ({ world }) => answersIn(world).every(isFinal),
-      },
+      faults: ['crash'],
+      crashable: databases,
+      runs: silentRuns(Object.keys(roles), [commit], false),
     },
-    [
-      { faults: ['crash'], crashable: databases },
-      { faults: ['duplication', 'reordering'] },
-      { faults: ['loss'], workload: withLosses, histories: 300 },
-      { faults: crashes.slice(1), crashable: Object.keys(roles) },
-    ],
-  ),
-  actionStage({
-    module: 'Commit',
-    node: 'coordinator',
-    Role: class extends Solved {
-      override phase = 'Prepare';
+    { faults: ['duplication', 'reordering'] },
+    {
+      faults: ['loss'],
+      workload: withLosses,
+      histories: 300,
+      runs: silentRuns(Object.keys(roles), [commit], true),
     },
-    messages: () => databases.flatMap((source) => ['Yes', 'No'].map((type) => ({ type, source }))),
-    variables: ({ phase, heard }: Solved) => ({ phase, heard }),
-    action: ({ type, source }) => [type, source],
-  }),
-];
+    { faults: crashes.slice(1), crashable: Object.keys(roles) },
+  ],
+);
+
+export const comparisons = comparedWith(stages, {
+  config: 'Commit.cfg',
+  variables: { answer: (world) => answersIn(world)[0] ?? 'none' },
+});

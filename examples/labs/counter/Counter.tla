@@ -1,22 +1,21 @@
 ---- MODULE Counter ----
-\* The server. Any request may arrive at any time, also twice.
-EXTENDS Naturals
-
-Client == {"alice", "bob"}
+\* The clients "alice" and "bob", and the node "server".
+EXTENDS Calls
 
 VARIABLES
-  total,  \* the count
-  last,   \* last[c]: the id of the last counted request of c
-  result  \* result[c]: the answer to that request
+  total  \* at the server: the count
 
 Init ==
   /\ total = 0
-  /\ last = [c \in Client |-> 0]
-  /\ result = [c \in Client |-> 0]
+  /\ calls = <<>>
+  /\ messages = {}
 
-\* The server counts the request id of client c.
-Add(c, id) ==
-  /\ UNCHANGED <<total, last, result>>  \* Replace this line.
+\* The application calls client c.
+Call(c) ==
+  /\ Begin(c, "add")
+  /\ Send([type |-> "Add", source |-> c, dest |-> "server"])
+  /\ UNCHANGED total
 
-Next == \E c \in Client, id \in 1..3 : Add(c, id)
+Next ==
+  \/ \E c \in Client : Call(c)
 ====

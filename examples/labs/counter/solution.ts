@@ -28,10 +28,9 @@ export class Server extends Node {
 
   onAdd({ source, id }: Message): void {
     this.add(source, id);
-    this.send(source, 'Added', { id, total: this.result[source] });
+    if (id === this.last[source]) this.send(source, 'Added', { id, total: this.result[source] });
   }
 
-  /** @spec Counter!Add */
   add(c: string, id: number): void {
     if (id <= this.last[c]!) return;
     this.total += 1;

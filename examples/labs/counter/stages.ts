@@ -1,37 +1,34 @@
 /** The stages of the counter. */
 import { call, counter, freeClients } from 'lockstep/model';
-import { actionStage, codeStages, crashes, protocolOf } from '../lab.ts';
+import { longRuns, silentRuns, tryCall } from '../directed-runs.ts';
+import { callsIn, codeStages, comparedWith, crashes, protocolOf } from '../lab.ts';
 import { Client, Server } from './counter.ts';
-import { Server as Solved } from './solution.ts';
 
 const clients = ['alice', 'bob'];
+const roles = { alice: Client, bob: Client, server: Server };
 const addOne = { type: 'addAndGet', amount: 1 };
+const both = clients.map((client) => call(client, addOne));
+const long = longRuns(() => clients.map((client) => tryCall(client, addOne)), 50);
 
-export const stages = [
-  ...codeStages(
-    {
-      name: 'lab-counter',
-      replay: {
-        protocol: protocolOf({ alice: Client, bob: Client, server: Server }, clients),
-        workload: (world) => freeClients(world, 4).map((client) => call(client, addOne)),
-        faults: ['reordering'],
-      },
-      object: counter,
+export const stages = codeStages(
+  {
+    name: 'lab-counter',
+    replay: {
+      protocol: protocolOf(roles, clients),
+      workload: (world) => freeClients(world, 4).map((client) => call(client, addOne)),
+      faults: ['reordering'],
     },
-    [
-      { faults: ['duplication'] },
-      { faults: ['loss'] },
-      { faults: crashes, crashable: ['server'] },
-      { crashable: ['server', ...clients] },
-    ],
-  ),
-  actionStage({
-    module: 'Counter',
-    node: 'server',
-    Role: Solved,
-    messages: () =>
-      clients.flatMap((source) => [1, 2, 3].map((id) => ({ type: 'Add', source, id }))),
-    variables: ({ total, last, result }: Solved) => ({ total, last, result }),
-    action: ({ source, id }) => ['Add', source, id],
-  }),
-];
+    object: counter,
+  },
+  [
+    { faults: ['duplication'], runs: [...silentRuns(Object.keys(roles), both, false), ...long] },
+    { faults: ['loss'], runs: silentRuns(Object.keys(roles), both, true) },
+    { faults: crashes, crashable: ['server'] },
+    { crashable: ['server', ...clients] },
+  ],
+);
+
+export const comparisons = comparedWith(stages, {
+  config: 'Counter.cfg',
+  variables: { calls: (world) => callsIn(world).map((each) => ({ ...each, operation: 'add' })) },
+});

@@ -1,28 +1,17 @@
 ---- MODULE Election ----
-\* The server s1. Any request may arrive at any time, also twice.
-EXTENDS Naturals
+EXTENDS Network
 
-VARIABLES term, role, votedFor
+Server == {"s1", "s2", "s3"}
 
-Init == term = 0 /\ role = "follower" /\ votedFor = "none"
+VARIABLES
+  term,  \* term[s]: the latest term that server s has seen
+  role   \* role[s]: "follower", "candidate" or "leader"
 
-Suspect ==
-  /\ term < 3
-  /\ term' = term + 1
-  /\ role' = "candidate"
-  /\ votedFor' = "s1"
-
-Win ==
-  /\ role = "candidate"
-  /\ role' = "leader"
-  /\ UNCHANGED <<term, votedFor>>
-
-\* The server gives its vote of term t to a candidate.
-Grant(candidate, t) ==
-  /\ UNCHANGED <<term, role, votedFor>>  \* Replace this line.
+Init ==
+  /\ term = [s \in Server |-> 0]
+  /\ role = [s \in Server |-> "follower"]
+  /\ messages = {}
 
 Next ==
-  \/ Suspect
-  \/ Win
-  \/ \E candidate \in {"s2", "s3"}, t \in 1..3 : Grant(candidate, t)
+  UNCHANGED <<term, role, messages>>  \* Replace this line.
 ====

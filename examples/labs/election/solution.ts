@@ -6,7 +6,7 @@ const servers = ['s1', 's2', 's3'];
 export class Server extends Node {
   term = 0;
   role = 'follower';
-  votedFor = 'none';
+  votedFor: string | null = null;
 
   onSuspect(): void {
     this.term += 1;
@@ -23,21 +23,22 @@ export class Server extends Node {
     this.setTimer();
   }
 
+  onVote({ term }: Message): void {
+    if (this.role !== 'candidate' || term !== this.term) return;
+    this.role = 'leader';
+    this.save();
+  }
+
   onRequest({ source, term }: Message): void {
     this.grant(source, term);
     if (term === this.term && source === this.votedFor) this.send(source, 'Vote', { term });
   }
 
-  /** @spec Election!Grant */
   grant(candidate: string, t: number): void {
     if (t <= this.term) return;
     this.term = t;
     this.role = 'follower';
     this.votedFor = candidate;
     this.save();
-  }
-
-  onVote({ term }: Message): void {
-    if (this.role === 'candidate' && term === this.term) this.role = 'leader';
   }
 }

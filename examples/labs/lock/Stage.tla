@@ -1,54 +1,60 @@
 ---- MODULE Stage ----
 \* The clients of the lock, their faults, and the properties of every stage.
-EXTENDS Lock, FiniteSets
-CONSTANT Stage
-VARIABLE phase
+\* Names begin with Lab_ or end with _, so that Lock may use any other.
+EXTENDS Lock
+CONSTANT Lab_Stage
+VARIABLE Lab_phase
 
-vars == <<service, phase>>
+Lab_vars == <<service, Lab_phase>>
 
-Move(c, from, to) == phase[c] = from /\ phase' = [phase EXCEPT ![c] = to]
+Lab_Move(c_, from_, to_) ==
+  /\ Lab_phase[c_] = from_
+  /\ Lab_phase' = [Lab_phase EXCEPT ![c_] = to_]
 
-Asks(c) == Move(c, "idle", "waiting") /\ Request(c)
+Lab_Asks(c_) == Lab_Move(c_, "idle", "waiting") /\ Request(c_)
 
-IsGranted(c) == Move(c, "waiting", "holding") /\ Grant(c)
+Lab_IsGranted(c_) == Lab_Move(c_, "waiting", "holding") /\ Grant(c_)
 
-Releases(c) ==
-  /\ Move(c, "holding", IF Stage = 1 THEN "done" ELSE "idle")
-  /\ Release(c)
+Lab_Releases(c_) ==
+  /\ Lab_Move(c_, "holding", IF Lab_Stage = 1 THEN "done" ELSE "idle")
+  /\ Release(c_)
 
-Crashes(c) ==
-  /\ Stage >= 3
-  /\ Move(c, "holding", "crashed")
+Lab_Crashes(c_) ==
+  /\ Lab_Stage \in {3, 4}
+  /\ Lab_Move(c_, "holding", "crashed")
   /\ UNCHANGED service
 
-Expires(c) == Move(c, "crashed", "idle") /\ Expire(c)
+Lab_Expires(c_) == Lab_Move(c_, "crashed", "idle") /\ Expire(c_)
 
-StallsAndExpires(c) == Stage >= 4 /\ Move(c, "holding", "stalled") /\ Expire(c)
+Lab_StallsAndExpires(c_) ==
+  Lab_Stage = 4 /\ Lab_Move(c_, "holding", "stalled") /\ Expire(c_)
 
-ReleasesLate(c) == Move(c, "stalled", "idle") /\ Release(c)
+Lab_ReleasesLate(c_) == Lab_Move(c_, "stalled", "idle") /\ Release(c_)
 
-Next ==
-  \E c \in Client :
-    \/ Asks(c) \/ IsGranted(c) \/ Releases(c)
-    \/ Crashes(c) \/ Expires(c)
-    \/ StallsAndExpires(c) \/ ReleasesLate(c)
+Lab_Next ==
+  \E c_ \in Client :
+    \/ Lab_Asks(c_) \/ Lab_IsGranted(c_) \/ Lab_Releases(c_)
+    \/ Lab_Crashes(c_) \/ Lab_Expires(c_)
+    \/ Lab_StallsAndExpires(c_) \/ Lab_ReleasesLate(c_)
 
-Spec ==
-  /\ Init /\ phase = [c \in Client |-> "idle"]
-  /\ [][Next]_vars
-  /\ \A c \in Client :
-       WF_vars(IsGranted(c)) /\ WF_vars(Releases(c)) /\ WF_vars(Expires(c))
+Lab_Spec ==
+  /\ Init /\ Lab_phase = [c_ \in Client |-> "idle"]
+  /\ [][Lab_Next]_Lab_vars
+  /\ \A c_ \in Client :
+       /\ WF_Lab_vars(Lab_IsGranted(c_))
+       /\ WF_Lab_vars(Lab_Releases(c_))
+       /\ WF_Lab_vars(Lab_Expires(c_))
 
-MutualExclusionInv == Cardinality({c \in Client : phase[c] = "holding"}) <= 1
+Lab_MutualExclusionInv ==
+  \A a_, b_ \in Client :
+    Lab_phase[a_] = "holding" /\ Lab_phase[b_] = "holding" => a_ = b_
 
-OnlyGrantWaitsInv ==
-  \A c \in Client :
-    /\ phase[c] = "idle" => ENABLED Request(c)
-    /\ phase[c] \in {"holding", "stalled"} => ENABLED Release(c)
-    /\ phase[c] = "crashed" => ENABLED Expire(c)
+Lab_OnlyGrantWaitsInv ==
+  \A c_ \in Client :
+    /\ Lab_phase[c_] = "idle" => ENABLED Request(c_)
+    /\ Lab_phase[c_] \in {"holding", "stalled"} => ENABLED Release(c_)
+    /\ Lab_phase[c_] = "crashed" => ENABLED Expire(c_)
 
-ShortQueueInv == Len(queue) <= Cardinality(Client)
-
-NoStarvationProp ==
-  \A c \in Client : phase[c] = "waiting" ~> phase[c] = "holding"
+Lab_NoStarvationProp ==
+  \A c_ \in Client : Lab_phase[c_] = "waiting" ~> Lab_phase[c_] = "holding"
 ====

@@ -1,17 +1,22 @@
 ---- MODULE Register ----
-\* One server. Any copy may arrive at any time, also twice.
-EXTENDS Naturals
+\* The clients "alice" and "bob", and three servers.
+EXTENDS Calls
+CONSTANT Value
 
-\* A set of records. A field is read as in c.version.
-Copy == [version : 1..2, writer : 1..2, value : {"x", "y"}]
+Server == {"s1", "s2", "s3"}
+Operation == {[type |-> "read"]} \cup [type : {"write"}, value : Value]
 
-VARIABLE copy  \* the newest copy that the server has seen
+\* Declare the variables of the servers and the clients here.
 
-Init == copy = [version |-> 0, writer |-> 0, value |-> "none"]
+Init ==
+  /\ calls = <<>>
+  /\ messages = {}
 
-\* The server replaces its copy by c.
-Store(c) ==
-  /\ UNCHANGED copy  \* Replace this line.
+\* The application calls client c.
+Call(c, operation) ==
+  /\ Begin(c, operation)
+  /\ SendAll({[type |-> "Query", source |-> c, dest |-> s] : s \in Server})
 
-Next == \E c \in Copy : Store(c)
+Next ==
+  \/ \E c \in Client, operation \in Operation : Call(c, operation)
 ====

@@ -14,10 +14,9 @@ export class Server extends Node {
 
   onStore({ source, id, copy }: Message): void {
     this.store(copy);
-    this.send(source, 'Reply', { id });
+    this.send(source, 'Reply', { id, copy: empty });
   }
 
-  /** @spec Register!Store */
   store(c: Copy): void {
     const { version, writer } = this.copy;
     if (c.version < version) return;
@@ -30,7 +29,7 @@ export class Server extends Node {
 export class Client extends Node {
   id = 0;
   phase = 'Query';
-  missing = servers;
+  missing = new Set(servers);
   copy = empty;
 
   onCall(): void {
@@ -38,21 +37,22 @@ export class Client extends Node {
   }
 
   begin(phase: string, copy: Copy): void {
-    Object.assign(this, { id: this.id + 1, phase, missing: servers, copy });
+    Object.assign(this, { id: this.id + 1, phase, missing: new Set(servers), copy });
     this.onTimeout();
   }
 
   onTimeout(): void {
     if (this.operation === null) return;
-    this.send(this.missing, this.phase, { id: this.id, copy: this.copy });
+    const copy = this.phase === 'Store' ? this.copy : empty;
+    this.send([...this.missing], this.phase, { id: this.id, copy });
     this.setTimer();
   }
 
-  onReply({ source, id, copy = empty }: Message): void {
+  onReply({ source, id, copy }: Message): void {
     if (this.operation === null || id !== this.id) return;
     if ((copy.version - this.copy.version || copy.writer - this.copy.writer) > 0) this.copy = copy;
-    this.missing = this.missing.filter((server) => server !== source);
-    if (this.missing.length > 1) return;
+    this.missing.delete(source);
+    if (this.missing.size > 1) return;
     const { type, value = null } = this.operation;
     const writer = this.name === 'alice' ? 1 : 2;
     if (this.phase === 'Store') this.answer(type === 'read' ? this.copy.value : null);

@@ -25,7 +25,10 @@ export const slowSuites: readonly Suite[] = [
     tests: ['test/study/site.test'],
     sources: ['test/study/', 'study/', 'scripts/site', ...protocols],
   },
-  { tests: ['test/study/labs.test'], sources: ['test/study/lab', 'study/', 'examples/labs/'] },
+  {
+    tests: ['test/study/labs.test', 'test/study/lab-modules.test'],
+    sources: ['test/study/lab', 'study/', 'examples/labs/'],
+  },
   {
     tests: ['test/runtime/', 'test/cli/cluster/'],
     sources: ['impl/', 'scripts/cluster/', 'scripts/run', 'scripts/call'],

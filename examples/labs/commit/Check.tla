@@ -1,0 +1,19 @@
+---- MODULE Check ----
+\* Checks Commit by the rules. Names begin with Lab_, so it may use any other.
+EXTENDS Commit
+Lab_ == INSTANCE Rules
+
+Lab_StartProp == messages = {} /\ Lab_!Start
+Lab_AddressedInv == Lab_!AreAddressed(Lab_!Nodes)
+Lab_MessagesStayProp == [][messages \subseteq messages']_messages
+Lab_OneNodeProp == [][Lab_!IsLocalStep(Lab_!Changed)]_(Lab_!Given)
+Lab_AgreementInv == Lab_!AgreementInv
+Lab_FinalProp == Lab_!FinalProp
+Lab_CommitGoal == Lab_!CommitGoal
+Lab_AbortGoal == Lab_!AbortGoal
+Lab_UnansweredGoal == Lab_!UnansweredGoal
+Lab_Scope == Lab_!Scope
+Lab_MayAbortInv ==
+  \A d_ \in Lab_!Database :
+    status[d_] = "working" => ENABLED (Next /\ status'[d_] = "aborted")
+====

@@ -1,0 +1,13 @@
+---- MODULE Safety ----
+EXTENDS Naturals, Sequences, FiniteSets
+
+Database == {"db1", "db2"}
+
+VARIABLES
+  status,  \* status[d]: "working", "prepared", "committed" or "aborted"
+  answer   \* what the coordinator has said: "none", "committed" or "aborted"
+
+Safe ==
+  LET outcomes == {status[d] : d \in Database} \cup {answer}
+  IN  ~("committed" \in outcomes /\ "aborted" \in outcomes)
+====

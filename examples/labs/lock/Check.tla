@@ -1,0 +1,14 @@
+---- MODULE Check ----
+\* Checks LockServer by the rules. Names begin with Lab_, so it may use any other.
+EXTENDS LockServer
+Lab_ == INSTANCE Rules
+
+Lab_StartProp == messages = {} /\ Lab_!Start
+Lab_AddressedInv == Lab_!AreAddressed(Lab_!Nodes)
+Lab_MessagesStayProp == [][messages \subseteq messages']_messages
+Lab_OneNodeProp == [][Lab_!IsLocalStep(Lab_!Changed)]_(Lab_!Given)
+Lab_MutualExclusionInv == Lab_!MutualExclusionInv
+Lab_PhasesProp == Lab_!PhasesProp
+Lab_AllServedGoal == Lab_!AllServedGoal
+Lab_Scope == Lab_!Scope
+====

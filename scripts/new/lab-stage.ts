@@ -1,0 +1,13 @@
+/** One graded task of a lab. The study site's page has the same data. */
+export interface LabStage {
+  /** `invariant`, `module`, or the number of the stage. */
+  readonly id: string;
+  /** 0 for the invariant, 1 for a specification, 2 for code. */
+  readonly part: number;
+  /** The file that the learner edits. */
+  readonly file: string;
+  /** The model or the configuration that checks it. */
+  readonly check: string;
+  /** For code: the model that compares it with the learner's module. */
+  readonly comparison?: string;
+}

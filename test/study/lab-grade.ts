@@ -1,0 +1,33 @@
+/** Grades a draft as a lab's page does, without a browser. */
+import { type LabFolder, solutionOf } from '../../scripts/new/lab-files.ts';
+import { collectLab } from '../../study/collect/lab-data.ts';
+import type { CheckResult } from '../../study/player/check-edits.ts';
+import { checkLab, type LabPlan } from '../../study/player/check-lab.ts';
+import { createPlayer } from '../../study/player/player.ts';
+
+export const indexOf = ({ stages }: LabFolder, id: string): number =>
+  stages.findIndex((stage) => stage.id === id);
+
+/** The bundled solution of the stage with this id. */
+export const solvedText = (lab: LabFolder, id: string): string =>
+  lab.files.get(solutionOf(lab.stages[indexOf(lab, id)]!))!;
+
+export const withModule = (lab: LabFolder, text = solvedText(lab, 'module')): LabFolder => ({
+  ...lab,
+  files: new Map(lab.files).set(lab.stages[indexOf(lab, 'module')]!.file, text),
+});
+
+/** The last result that is not `ok`, or else the last one. `loadGrammar` must have settled. */
+export async function grade(
+  lab: LabFolder,
+  text: string,
+  given: Partial<LabPlan>,
+): Promise<CheckResult> {
+  const plan = { stage: 0, seed: 1, regressions: [], ...given };
+  const files = new Map(lab.files).set(lab.stages[plan.stage]!.file, text);
+  const data = await collectLab({ ...lab, files });
+  const results: CheckResult[] = [];
+  const player = createPlayer(data, () => import('../../harness/model-api.ts'));
+  await checkLab(player, plan, (result) => results.push(result));
+  return results.findLast(({ verdict }) => !/ok|running/.test(verdict)) ?? results.at(-1)!;
+}

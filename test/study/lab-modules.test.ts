@@ -1,0 +1,245 @@
+/** The grading of a lab's invariant and module, and of code against that module. The drafts are model-labelled. */
+import { beforeAll, describe, expect, test } from 'vitest';
+import { grammarFiles } from '../../harness/files.ts';
+import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import { labFolder, labNames } from '../../scripts/new/lab-files.ts';
+import { linesOfFrame } from '../../study/browser/lab-marks.ts';
+import { collectLab } from '../../study/collect/lab-data.ts';
+import { type Edit, edited } from './lab-answers.ts';
+import { grade, indexOf, solvedText, withModule } from './lab-grade.ts';
+
+beforeAll(() => loadGrammar(grammarFiles));
+
+function gradeEdited(unit: string, id: string, ...edits: readonly Edit[]) {
+  const lab = labFolder(`lab-${unit}`);
+  return grade(lab, edited(solvedText(lab, id), edits), { stage: indexOf(lab, id) });
+}
+
+describe.each(labNames)('%s', (name) => {
+  const lab = labFolder(name);
+
+  test.each(['invariant', 'module'])(
+    'passes the solution of the %s, and not its start',
+    async (id) => {
+      const stage = indexOf(lab, id);
+      const solved = await grade(lab, solvedText(lab, id), { stage });
+      expect(solved.verdict, solved.words).toBe('ok');
+      const start = await grade(lab, lab.files.get(lab.stages[stage]!.file)!, { stage });
+      expect(start.verdict, start.words).toBe('violation');
+    },
+  );
+
+  test('has a harmful run of each broken design', async () => {
+    const designs = lab.files.get('Designs.tla')!;
+    const [list = ''] = /(?<="correct", ).*(?=\})/.exec(designs) ?? [];
+    expect(list.split(', ').length).toBeGreaterThanOrEqual(3);
+    for (const design of list.split(', ')) {
+      const files = new Map(lab.files).set('Designs.tla', designs.replace(list, design));
+      const stage = indexOf(lab, 'invariant');
+      const { words } = await grade({ ...lab, files }, lab.files.get('Safety.tla')!, { stage });
+      expect(words).toMatch(/too weak.*This design (?!correct)/);
+    }
+  });
+});
+
+test.each([
+  ['lock', 'Cardinality({c \\in Client : phase[c] = "holding"}) < 2', /^Safe holds/],
+  ['lock', '~(phase["alice"] = "holding" /\\ phase["bob"] = "holding")', /too weak/],
+  ['lock', 'Cardinality({c \\in Client : phase[c] # "idle"}) < 2', /too strong/],
+  ['lock', 'FALSE', /too strong/],
+  ['counter', 'Cardinality({answers[i] : i \\in DOMAIN answers}) = Len(answers)', /too weak/],
+  ['counter', '\\A i \\in DOMAIN answers : answers[i] \\in 1..begun', /too weak/],
+  ['counter', '\\A i \\in DOMAIN answers : answers[i] = i', /too strong/],
+  [
+    'register',
+    '\\A a, b \\in calls : a.end < b.start /\\ a.type = "write" => b.value >= a.value',
+    /too weak/,
+  ],
+  ['register', '\\A a, b \\in calls : a.end < b.start => b.value >= a.value', /^Safe holds/],
+  ['register', '\\A a, b \\in calls : a.start < b.start => b.value >= a.value', /too strong/],
+  ['commit', '{status["db1"], status["db2"]} # {"committed", "aborted"}', /too weak/],
+  ['commit', 'status["db1"] = status["db2"]', /too strong/],
+  ['election', 'Cardinality({s \\in Server : role[s] = "leader"}) <= 1', /too strong/],
+  ['log', '\\A s \\in Server : commit[s] <= Len(log[s])', /too weak/],
+  [
+    'log',
+    '\\A s, t \\in Server : log[s] # <<>> /\\ log[t] # <<>> => log[s][1] = log[t][1]',
+    /too strong/,
+  ],
+])('%s grades the invariant %s', async (unit, formula, verdict) => {
+  const { words } = await gradeEdited(unit, 'invariant', [
+    /(?<=Safe ==\n)[\s\S]*(?=\n====)/,
+    formula,
+  ]);
+  expect(words).toMatch(verdict);
+});
+
+const consume: Edit = [
+  'UNCHANGED <<phase, messages>>',
+  "UNCHANGED phase /\\ messages' = messages \\ {m}",
+];
+
+test.each<readonly [string, string, RegExp, ...Edit[]]>([
+  ['lock', 'accepts an old Release', /^MutualExclusionInv/, ['owner = m.source', 'TRUE']],
+  ['lock', 'removes a message', /^MessagesStayProp/, consume],
+  ['lock', 'accepts an old Grant', /^PhasesProp/, ['phase[m.dest] = "waiting"', 'TRUE']],
+  ['lock', 'never frees the lock', /goal: “All three/, [' \\/ OnRelease(m)', '']],
+  [
+    'lock',
+    'sends in the name of another node',
+    /^OneNodeProp/,
+    ['"Release", source |-> c, dest |-> "server"', '"Release", source |-> "server", dest |-> c'],
+  ],
+  ['counter', 'counts a copy', /^ExactlyOnceProp/, ['m.id > last', 'm.id >= last']],
+  ['counter', 'accepts an old reply', /^ExactlyOnceProp/, ['m.id = id[m.dest]', 'TRUE']],
+  ['counter', 'has no crash', /goal: “A client abandons/, [' \\/ Crash(c)', '']],
+  ['register', 'waits for one server', /^LinearizableProp/, ['<= 1', '<= 2'], ['> 1', '> 2']],
+  ['register', 'waits for all servers', /goal/, ['<= 1', '<= 0'], ['> 1', '> 0']],
+  ['register', 'breaks no tie', /^LinearizableProp/, ['THEN 1 ELSE 2', 'THEN 1 ELSE 1']],
+  [
+    'register',
+    'stores nothing in a read',
+    /^LinearizableProp/,
+    ['1 /\\ phase[c] = "Query"', '$& /\\ OperationOf(c).type = "write"'],
+  ],
+  ['register', 'accepts an old reply', /^LinearizableProp/, [' /\\ m.id = id[c]', '']],
+  ['register', 'stores blindly', /^LinearizableProp/, ['Newer(m.copy, copy[m.dest])', 'm.copy']],
+  [
+    'register',
+    'takes the version from its round',
+    /^LinearizableProp/,
+    ['found.version + 1', 'id[c]'],
+  ],
+  [
+    'commit',
+    'commits after one vote',
+    /^AgreementInv/,
+    ['heard \\cup {m.source} = Database', 'TRUE'],
+  ],
+  ['commit', 'lets no database abort', /^MayAbortInv/, [/.*\\E d .*\n/, '']],
+  [
+    'commit',
+    'aborts in doubt',
+    /^AgreementInv/,
+    ['status[d] = "working"\n', 'status[d] \\in {"working", "prepared"}\n'],
+  ],
+  ['election', 'votes twice', /^OneLeaderInv/, ['m.term > term', 'm.term >= term']],
+  ['election', 'counts an old vote', /^OneLeaderInv/, ['m.term = term[m.dest]', 'TRUE']],
+  ['election', 'lets only s1 stand', /^MayStandInv/, ['\\E s \\in Server', '\\E s \\in {"s1"}']],
+  ['log', 'votes for any log', /^DurableInv/, ['IF IsUpToDate(m)', 'IF TRUE']],
+  ['log', 'ignores the length of a log', /^DurableInv/, [' /\\ m.length >= Len(log[m.dest])', '']],
+  [
+    'log',
+    'lets a late message shorten a log',
+    /^(Agreement|Durable)Inv/,
+    ['IF isKnown', 'IF FALSE'],
+  ],
+  [
+    'log',
+    'has the mistake of figure 8',
+    /^DurableInv/,
+    ['log[m.dest][m.length].term = m.term', 'TRUE'],
+  ],
+])('%s refutes a module that %s', async (unit, _, words, ...edits) => {
+  expect(await gradeEdited(unit, 'module', ...edits)).toMatchObject({
+    verdict: 'violation',
+    words: expect.stringMatching(words),
+  });
+});
+
+const usualNames =
+  'vars Spec TypeOK Move Asks IsGranted Stage Scope Start Nodes Sent Changed MutualExclusionInv';
+const definitions = usualNames.replaceAll(' ', ' == 0\n').concat(' == 0\n');
+
+test.each<readonly [string, string, string, ...Edit[]]>([
+  ['lock', '4', 'defines the usual names', ['\n====', `\n${definitions}Next == 0\nphase == 0$&`]],
+  ['lock', '4', 'calls its queue otherwise', [/queue/g, 'waiting']],
+  [
+    'lock',
+    '4',
+    'has a third variable',
+    [/VARIABLES|service == <</g, '$& z,'],
+    ['Init ==', '$& z = 0 /\\'],
+    [/\(c\) ==/g, "$&\n  /\\ z' = 0"],
+  ],
+  ['lock', 'module', 'defines the usual names', ['\n====', `\n${definitions}$&`]],
+  ['counter', 'module', 'defines the usual names', ['\n====', `\n${definitions}$&`]],
+  [
+    'counter',
+    'module',
+    'answers old requests too',
+    [
+      'Next ==',
+      `Again(m) ==
+  /\\ m.type = "Add" /\\ m.id <= last[m.source]
+  /\\ Send([type |-> "Added", source |-> "server", dest |-> m.source, id |-> m.id, total |-> result[m.source]])
+  /\\ UNCHANGED <<id, total, last, result, calls>>
+$&
+  \\/ \\E m \\in messages : Again(m)`,
+    ],
+  ],
+])('%s passes at %s a module that %s', async (unit, id, _, ...edits) => {
+  const { verdict, words } = await gradeEdited(unit, id, ...edits);
+  expect(verdict, words).toBe('ok');
+});
+
+describe("code against the learner's module", () => {
+  const lab = labFolder('lab-counter');
+  const code = solvedText(lab, '4');
+  const module = solvedText(lab, 'module');
+  const plan = { stage: 3, module: 'passed', events: 200 } as const;
+  const byTwo: Edit = ['id += 1', 'id += 2'];
+
+  test('is refused for a step that clients cannot see, unless the module has that step', async () => {
+    const text = edited(code, [byTwo]);
+    const refused = await grade(withModule(lab), text, plan);
+    expect(refused).toMatchObject({ subject: 'Your module', verdict: 'violation' });
+    expect(refused.words).toMatch(/refuses this step/);
+    const own = withModule(lab, edited(module, [[/id\[c\] \+ 1/g, 'id[c] + 2']]));
+    expect((await grade(own, text, { ...plan, module: 'edited' })).verdict).toBe('ok');
+  });
+
+  test.each<readonly [RegExp, Edit]>([
+    [/no node has as a field: last\./, [/\blast\b/g, 'latest']],
+    [/last is .*alice \|-> -1.* in your code, and .*alice \|-> 0/, ['{ alice: 0', '{ alice: -1']],
+  ])('names the difference in the first state: %s', async (words, edit) => {
+    expect((await grade(withModule(lab), edited(code, [edit]), plan)).words).toMatch(words);
+  });
+
+  test('does not pass with a module that was weakened after it had passed', async () => {
+    const weak = withModule(lab, edited(module, [['m.id = id[m.dest]', 'TRUE']]));
+    expect(await grade(weak, code, { ...plan, module: 'edited' })).toMatchObject({
+      subject: 'Model checker',
+      verdict: 'violation',
+    });
+  });
+
+  test('marks the handler of each step, in the class of its node', async () => {
+    const text = edited(code, [
+      ['export class Server extends Node {', '$&\n  onCall() {}'],
+      [' && id === this.id', ''],
+    ]);
+    const { recording } = await grade(lab, text, {});
+    const { classes = {} } = await collectLab(lab);
+    const marked = recording!.frames.flatMap((frame) => {
+      const lines = linesOfFrame(frame, { file: 'counter.ts', text }, classes);
+      return lines
+        ? text
+            .split('\n')
+            .slice(lines[0] - 1, lines[1])
+            .join('')
+        : [];
+    });
+    expect(marked[0]).toMatch(/^ {2}onCall\(\): void.*onTimeout\(\); {2}\}$/);
+    expect(marked.at(-1)).toMatch(/^ {2}onAdded.*answer\(total\); {2}\}$/);
+  });
+});
+
+test("the last unit refutes figure 8 of the Raft paper in the learner's code", async () => {
+  const lab = labFolder('lab-log');
+  const text = edited(solvedText(lab, '5'), [
+    ['if (this.log[length - 1]?.term === this.term) ', ''],
+  ]);
+  const { verdict, words } = await grade(lab, text, { stage: 4, shrinkTriesMax: 0 });
+  expect([verdict, words]).toEqual(['violation', expect.stringMatching(/committed.*figure 8/)]);
+});

@@ -1,12 +1,11 @@
 /** Turns the observed states of a run into the events of a trace, with the actions that the test has named. */
 import type { LoadedSpec } from '../../harness/tla/engine.ts';
-import type { State } from '../../harness/tla/spec.ts';
 import { codeOf } from '../../harness/tla/values/intern.ts';
 import { argumentAt, imagesOf, isFunction, type Value } from '../../harness/tla/values/value.ts';
 import type { TraceHeader } from '../../harness/validation/trace/header.ts';
 import type { Logged } from '../../harness/validation/trace/logged.ts';
 import type { Place } from '../../harness/validation/trace/state-path.ts';
-import { take } from '../../harness/validation/trace/steps.ts';
+import { isStepOf } from '../../harness/validation/trace/steps.ts';
 import {
   type LoggedAction,
   readEvent,
@@ -102,13 +101,11 @@ function permitting(
   { spec, header, places }: Setting,
   named: readonly LoggedAction[],
 ): NonNullable<TraceEvent['permits']> {
-  const areEqual = (one: State, other: State): boolean =>
-    one.every((value, at) => value === other[at]);
   return (before, { state, by }, isUnlogged) =>
     places.every(({ variable }) => before[variable] === state[variable]) ||
     (isUnlogged && header.unlogged?.includes(by[0]!.name) === true) ||
     by.length > 1 ||
-    named.some((action) => take(spec, action, before).some((step) => areEqual(step.state, state)));
+    named.some((action) => isStepOf(spec, action, before, state));
 }
 
 function toValue(spec: LoadedSpec, name: string, plain: unknown): Value {

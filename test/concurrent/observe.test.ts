@@ -40,6 +40,8 @@ function shop(
 
 type Counter = { count: number | undefined };
 
+const expiry = { file: specFile('Expiry'), observe: ({ count }: Counter) => ({ until: count }) };
+
 /** The counter takes these values in one turn, with an `await` after each. */
 function counting(
   values: readonly (Counter['count'] | ((counter: Counter) => void))[],
@@ -145,7 +147,15 @@ test.each<[string, Parameters<typeof counting>, RegExp]>([
     /^\[unknown] more than 20000 states/,
   ],
   [
-    'an infinite set is unknown',
+    'a hidden step is found long before it shows',
+    [[1, 2], { file: specFile('Relay'), observe: ({ count }) => ({ count, noise: 0 }) }],
+    /^\[ok]/,
+  ],
+  ['an observed value may come from an infinite set', [[7, 5000], expiry], /^\[ok]/],
+  ['such a value is checked', [[7, 5], { ...expiry, ...single }], /^\[violation].*until: 7 -> 5/s],
+  ['such a step may be named', [[7], { ...expiry, actions: { run: () => [['Renew']] } }], /^\[ok]/],
+  [
+    'an argument from an infinite set is unknown',
     [[1], { file: specFile('Growth'), observe: ({ count }) => ({ size: count }) }],
     /^\[unknown].*Growth.tla:7:.*infinite set/s,
   ],

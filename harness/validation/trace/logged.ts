@@ -57,6 +57,12 @@ export function agrees(logged: readonly Logged[], before: State, after: State): 
   });
 }
 
+/** Whether the logged values determine every variable. */
+export function isWholeState({ variables }: Spec, logged: readonly Logged[]): boolean {
+  const whole = logged.filter((item) => 'is' in item && item.place.steps.length === 0);
+  return whole.length === variables.length;
+}
+
 /** The value that the line requires at the path. Undefined if it changes a set that did not exist. */
 export function wantedAt(logged: Logged, before: State): Value | undefined {
   if ('is' in logged) return logged.is;

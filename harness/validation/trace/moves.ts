@@ -115,6 +115,13 @@ export class Moves {
     return [...known.values()];
   }
 
+  /** The candidates after one unlogged step. */
+  afterUnlogged(from: Candidate): readonly Candidate[] {
+    const into: Layer = new Map();
+    for (const name of this.#unlogged) this.#takeUnlogged(into, from, name);
+    return [...into.values()];
+  }
+
   #takeUnlogged(into: Layer, from: Candidate, name: string | undefined): void {
     this.#count();
     const { spec } = this;

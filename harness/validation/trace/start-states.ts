@@ -6,7 +6,7 @@
 import { createStateTable } from '../../conformance/mapping/state-table.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import { TraceError } from './header.ts';
-import { agrees, withLogged } from './logged.ts';
+import { agrees, isWholeState, withLogged } from './logged.ts';
 import type { Trace } from './trace.ts';
 
 export interface StartStates {
@@ -24,9 +24,7 @@ export function startStates(spec: Spec, { header, initial }: Trace, limit: numbe
   const first = satisfying(spec, header.init);
   if (header.midRun !== true)
     return { states: first.filter((state) => agrees(initial, state, state)), isComplete: true };
-  const whole = initial.filter((item) => 'is' in item && item.place.steps.length === 0);
-  const isGiven = whole.length === spec.variables.length;
-  const { states, isComplete } = isGiven
+  const { states, isComplete } = isWholeState(spec, initial)
     ? { states: first, isComplete: true }
     : reachable(spec, first, limit);
   const changed = states.map((state) => withLogged(initial, state));

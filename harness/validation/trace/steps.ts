@@ -4,9 +4,10 @@
  */
 
 import { allowedSuccessors, isAllowed } from '../../conformance/mapping/allowed-steps.ts';
+import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import type { Value } from '../../tla/values/value.ts';
-import { agrees, withLogged } from './logged.ts';
+import { agrees, isWholeState, withLogged } from './logged.ts';
 import type { LoggedAction, Trace, TraceEvent } from './trace.ts';
 
 export function unknownArguments(spec: Spec, name: string): readonly undefined[] {
@@ -35,6 +36,42 @@ export function stepsOf(
   before: State,
 ): readonly Taken[] {
   if (!agrees(event.before, before, before)) return [];
+  const found = orError(() => generatedSteps(spec, trace, event, before));
+  if (!(found instanceof EvaluationError)) return found;
+  // An action may choose from an infinite set, as in `until' \in Nat`. An observed state can still be tested.
+  const isKnown = trace.isObserved === true && isWholeState(spec, event.after);
+  const state = isKnown ? withLogged(event.after, before) : undefined;
+  const { actions = [] } = event;
+  if (state === undefined || actions.length > 1) throw found;
+  if (actions.length === 0 && state.every((value, i) => value === before[i]))
+    return [{ state, by: [] }];
+  if (!spec.isNext(before, state)) return [];
+  const any = spec.steps.map((name) => ({ name, args: unknownArguments(spec, name) }));
+  const taken = (actions.length > 0 ? actions : any).find((one) =>
+    isStepOf(spec, one, before, state),
+  );
+  if (taken === undefined && actions.length === 0) throw found;
+  if (taken === undefined) return [];
+  return [{ state, by: [{ name: taken.name, args: isComplete(taken.args) ? taken.args : [] }] }];
+}
+
+/** Whether the action leads from one state to the other. The step is tested if the successors cannot be generated. */
+export function isStepOf(spec: Spec, action: LoggedAction, from: State, to: State): boolean {
+  const steps = orError(() => take(spec, action, from));
+  if (!(steps instanceof EvaluationError))
+    return steps.some(({ state }) => state.every((value, i) => value === to[i]));
+  const { name, args } = action;
+  if (isComplete(args)) return isAllowed(spec, { name, args }, from, to);
+  if (!spec.steps.includes(name)) throw steps;
+  return spec.explainInferred(name, args, from, to) === undefined;
+}
+
+function generatedSteps(
+  spec: Spec,
+  trace: Trace,
+  event: TraceEvent,
+  before: State,
+): readonly Taken[] {
   const fits = fitting(trace, event, before);
   const { actions } = event;
   if (actions === undefined) {

@@ -9,6 +9,8 @@ import type { OnProgress } from '../../conformance/result/result.ts';
 import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { nextEvents } from './event-order.ts';
+import { searchFocused } from './focused-witness.ts';
+import { isWholeState } from './logged.ts';
 import { type Candidate, type Fault, Moves, unloggedMaxDefault } from './moves.ts';
 import {
   describeEvent,
@@ -144,6 +146,8 @@ function outcomeOf(moves: Moves): Outcome {
   let hasUntried = false;
   try {
     let start = startStates(moves.spec, moves.trace, moves.limit);
+    const likely = infersHiddenSteps(moves) && searchFocused(moves, moves.first(start.states));
+    if (likely) return accepted(moves.trace, likely, likely.cut.size + 1);
     if (isOpen(moves.trace)) {
       const { spec } = moves;
       const attempt = searchWitness(moves, moves.first(start.states));
@@ -179,6 +183,11 @@ function outcomeOf(moves: Moves): Outcome {
         )
       : outcome;
   }
+}
+
+function infersHiddenSteps({ spec, trace, unloggedMax }: Moves): boolean {
+  const last = trace.events.at(trace.events.length - 1);
+  return trace.isObserved === true && unloggedMax > 0 && !(last && isWholeState(spec, last.after));
 }
 
 function isOpen(trace: Trace): boolean {

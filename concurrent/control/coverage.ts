@@ -1,78 +1,43 @@
 /**
  * The branches of the project that no run of a check took, from V8's block coverage. V8 counts only
  * in functions that it compiles while coverage is on, and forgets that when the profiler or the
- * debugger stops. So both stay on for the life of the process.
+ * debugger stops. So coverage stays on for the life of the process.
  */
-import type { Profiler, Session } from 'node:inspector';
-import { isAbsolute, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { nodeModule, realProcess } from './real-process.ts';
-import { hostSuffix, isOwnFile, movedLines } from './source-line.ts';
-
-/** Jest loads this module again for each test file, and all copies share one session. */
-const sessionKey = Symbol.for('lockstep.concurrent.coverage');
+import type { Profiler } from 'node:inspector';
+import { relative } from 'node:path';
+import { type Inspector, isInPackage, openInspector, pathOf } from './inspector.ts';
+import { nodeModule } from './real-process.ts';
+import { hostSuffix, movedLines } from './source-line.ts';
 
 const testFile = /\.(test|spec)\.\w+$/;
 
-/** On its own thread, a session answers at once. */
-function ask<T>(session: Session, method: string, parameters: object = {}): T {
-  let answer: unknown;
-  session.post(method, parameters, (error, result) => {
-    answer = error ?? result;
-  });
-  if (answer instanceof Error) throw answer;
-  return answer as T;
-}
+const takeCounts = (inspector: Inspector): readonly Profiler.ScriptCoverage[] =>
+  inspector.ask<Profiler.TakePreciseCoverageReturnType>('Profiler.takePreciseCoverage').result;
 
-/** Reading the counts resets them, which would spoil those of another tool. */
-function isWanted(): boolean {
-  const { LOCKSTEP_COVERAGE, NODE_V8_COVERAGE } = realProcess.env;
-  const { coverage } = Object(Reflect.get(globalThis, '__vitest_worker__')).config ?? {};
-  const isTaken = NODE_V8_COVERAGE || coverage?.enabled || realProcess.argv.includes('--coverage');
-  return LOCKSTEP_COVERAGE !== '0' && !isTaken && realProcess.features.inspector;
-}
-
-function openSession(): Session {
-  const session = new (realProcess.getBuiltinModule('node:inspector').Session)();
-  session.connect();
-  ask(session, 'Profiler.enable');
-  ask(session, 'Profiler.startPreciseCoverage', { callCount: true, detailed: true });
-  Object.defineProperty(realProcess, sessionKey, { value: session });
-  return session;
-}
-
-const takeCounts = (session: Session): readonly Profiler.ScriptCoverage[] =>
-  ask<Profiler.TakePreciseCoverageReturnType>(session, 'Profiler.takePreciseCoverage').result;
+/** The branches as `file:line`, without those of the `checks`, which are functions of the test. */
+type Branches = (checks: readonly unknown[]) => readonly string[];
 
 /**
- * Starts counting. The returned function gives the branches as `file:line`, without those of the
- * `checks`, which are functions of the test. Undefined if coverage is not available.
+ * Starts counting, or returns undefined if coverage is not available. `warmUp` runs once before
+ * that, so that the functions which it calls are compiled without counters, and stay fast.
  */
-export function watchBranches(): ((checks: readonly unknown[]) => readonly string[]) | undefined {
-  if (!isWanted()) return undefined;
-  let session: Session | undefined = Reflect.get(realProcess, sessionKey);
-  try {
-    if (session === undefined) session = openSession();
-    else takeCounts(session);
-  } catch {
-    // Node's permission model forbids the inspector.
-    return undefined;
+export async function watchBranches(warmUp: () => Promise<unknown>): Promise<Branches | undefined> {
+  const inspector = openInspector();
+  if (inspector === undefined) return undefined;
+  if (inspector.isCounting) takeCounts(inspector);
+  else {
+    await warmUp();
+    inspector.ask('Profiler.enable');
+    inspector.ask('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
+    inspector.isCounting = true;
   }
-  return (checks) => untakenBranches(session, checks.map(String));
+  return (checks) => untakenBranches(inspector, checks.map(String));
 }
 
-function pathOf(url: string): string | undefined {
-  const bare = url.replace(/\?.*/, '');
-  const path = bare.startsWith('file:') ? fileURLToPath(bare) : bare;
-  return isAbsolute(path) && !/[\\/]node_modules[\\/]/.test(path) && !isOwnFile(bare)
-    ? path
-    : undefined;
-}
-
-function untakenBranches(session: Session, checks: readonly string[]): readonly string[] {
-  const scripts = takeCounts(session).flatMap((script) => {
+function untakenBranches(inspector: Inspector, checks: readonly string[]): readonly string[] {
+  const scripts = takeCounts(inspector).flatMap((script) => {
     const path = pathOf(script.url);
-    return path === undefined ? [] : [{ ...script, path }];
+    return path === undefined || isInPackage(path) ? [] : [{ ...script, path }];
   });
   const hasCode = scripts.some(({ path }) => !testFile.test(path));
   const places = new Set<string>();
@@ -86,7 +51,7 @@ function untakenBranches(session: Session, checks: readonly string[]): readonly 
       )
       .filter(([, { startOffset }]) => copies.every((copy) => !isTaken(copy, startOffset)));
     if (untaken.length === 0) continue;
-    const source = sourceOf(session, scriptId);
+    const source = inspector.sourceOf(scriptId);
     const textOf = (range: Profiler.CoverageRange): string =>
       source.slice(range.startOffset, range.endOffset);
     const lineOf = lineFinder(source, url.endsWith(hostSuffix) ? path : undefined);
@@ -108,14 +73,6 @@ function isTaken({ functions }: Profiler.ScriptCoverage, offset: number): boolea
     startOffset <= offset && offset < endOffset;
   const { ranges = [] } = functions.findLast(({ ranges: [whole] }) => holds(whole!)) ?? {};
   return (ranges.findLast(holds)?.count ?? 0) > 0;
-}
-
-/** The text that V8 has compiled, which a test runner may have transformed. */
-function sourceOf(session: Session, scriptId: string): string {
-  ask(session, 'Debugger.enable');
-  ask(session, 'Debugger.setSkipAllPauses', { skip: true });
-  return ask<{ scriptSource: string }>(session, 'Debugger.getScriptSource', { scriptId })
-    .scriptSource;
 }
 
 /** From an offset in the compiled text to a line of the file. `hostPath` is set if a host has loaded it. */

@@ -9,10 +9,24 @@ import type { Env } from '../../concurrent/concurrent.ts';
 import { Cache, MemoryStore } from '../../examples/concurrent/cache.ts';
 import { asStore, check, sleep, summary } from './support.ts';
 
-test('each check of a process lists the branches that its own runs did not take', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-branches-'));
+/** Runs the program in a new process, beside `code.mjs`, and returns the JSON lines that it prints. */
+function run(code: string, program: string): readonly unknown[] {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-inspector-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const url = (path: string): string => new URL(path, import.meta.url).href;
+  const entry = `import { checkConcurrent } from '${url('../../concurrent/concurrent.ts')}';`;
+  writeFileSync(join(folder, 'code.mjs'), code);
+  writeFileSync(join(folder, 'main.mjs'), entry + program);
+  const env = { ...process.env, LOCKSTEP_COVERAGE: '', NODE_V8_COVERAGE: '' };
+  const args = ['--import', url('../read-typescript.js'), 'main.mjs'];
+  const output = execFileSync(process.execPath, args, { cwd: folder, env, timeout: 120_000 });
+  return String(output)
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+}
+
+test('each check of a process lists the branches that its own runs did not take', () => {
   const code = `export async function send(request, onError) {
       try {
         return await request();
@@ -20,8 +34,7 @@ test('each check of a process lists the branches that its own runs did not take'
         return onError(error);
       }
     }`;
-  const program = `import { checkConcurrent } from '${url('../../concurrent/concurrent.ts')}';
-    import { send } from './code.mjs';
+  const program = `import { send } from './code.mjs';
     for (const faults of [[], ['error before effect'], []]) {
       const { neverRan, remarks = [] } = await checkConcurrent({
         create: (env) => ({ act: send.bind(null, env.wrap('db', async () => {}, { faults }), String) }),
@@ -31,14 +44,34 @@ test('each check of a process lists the branches that its own runs did not take'
       });
       console.log(JSON.stringify([neverRan, remarks]));
     }`;
-  writeFileSync(join(folder, 'code.mjs'), code);
-  writeFileSync(join(folder, 'main.mjs'), program);
-  const env = { ...process.env, LOCKSTEP_COVERAGE: '', NODE_V8_COVERAGE: '' };
-  const args = ['--import', url('../read-typescript.js'), 'main.mjs'];
-  const output = execFileSync(process.execPath, args, { cwd: folder, env, timeout: 120_000 });
   const untaken = [['code.mjs:4'], ['These branches never ran: code.mjs:4.']];
-  const lines = String(output).trim().split('\n');
-  expect(lines.map((line) => JSON.parse(line))).toEqual([untaken, [[], []], untaken]);
+  expect(run(code, program)).toEqual([untaken, [[], []], untaken]);
+});
+
+test('state that a module keeps between runs is named, and a bug beside a counter stays one', () => {
+  const code = `let tail = Promise.resolve();
+    let ids = 0;
+    const rows = new Map();
+    export const exclusively = (task) => (tail = tail.then(task));
+    export const add = () => rows.set(rows.size, true).size;
+    export const never = () => new Promise(() => ids++);`;
+  const program = `import { add, exclusively, never } from './code.mjs';
+    const check = async (act) => {
+      const create = (env) => ({ act: () => act(env) });
+      const object = class { size = 0; act = () => ++this.size };
+      const { verdict, story } = await checkConcurrent({ create, calls: { act: {} }, object, runs: 5 });
+      console.log(JSON.stringify(verdict + ' ' + story));
+    };
+    await check(() => exclusively(never));
+    await check((env) => exclusively(() => env.work()));
+    await check(add);
+    await check(never);`;
+  expect(run(code, program)).toEqual([
+    expect.stringMatching(/^violation (?!.*outside create)/s),
+    expect.stringMatching(/^unknown .*outside create: tail \(code.mjs\)\. .*Hang/s),
+    expect.stringMatching(/^unknown .*outside create: rows \(code.mjs\)\. /s),
+    expect.stringMatching(/^violation (?!.*outside create)/s),
+  ]);
 });
 
 test('a test that wraps nothing is vacuous, unless it is about microtasks or awaits nothing', async () => {

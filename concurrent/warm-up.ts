@@ -1,0 +1,17 @@
+/** A test that takes the usual paths through a check, and runs none of the project's code. */
+import { kv } from '../harness/consistency/objects/kv.ts';
+import type { Test } from './options.ts';
+import { client, unique } from './search/programs.ts';
+
+export const warmUpTest: Test = {
+  create(env) {
+    const rows = new Map<string, number>();
+    return env.wrap('store', {
+      get: async (key: string) => rows.get(key) ?? null,
+      put: async (key: string, value: number) => void rows.set(key, value),
+    });
+  },
+  calls: { get: { key: client }, put: { key: client, value: unique } },
+  object: kv,
+  runs: 12,
+};

@@ -4,7 +4,7 @@
  */
 import { printableLines } from '../harness/printable.ts';
 import type { State } from '../harness/tla/spec.ts';
-import { atLeast, checkOptions, oneOf } from './check-options.ts';
+import { atLeast, checkOptions, choice } from './check-options.ts';
 import { type Control, noCall, withControl } from './control/control.ts';
 import { watchTurns } from './control/watchdog.ts';
 import { copy } from './data.ts';
@@ -72,7 +72,7 @@ export async function driveBySpec(
   create: CreateDriver,
   options: DriveOptions = {},
 ): Promise<DriveOutcome> {
-  checkOptions(options, { depth: atLeast(1), cover: oneOf('paths', 'edges'), runs: atLeast(1) });
+  checkOptions(options, { depth: atLeast(1), cover: choice('paths', 'edges'), runs: atLeast(1) });
   const { depth = 6, cover = 'paths', runs: runsMax = 100_000 } = options;
   const spec = await (await loadTla()).openBehaviours(file);
   return withControl(async (control) => {
@@ -107,11 +107,11 @@ export async function driveBySpec(
     }
     for (const { moves } of paths.slice(1)) actions.delete(moves.at(-1)!.action);
     if (paths.length > 1 && actions.size === 0) return { verdict: 'ok', runs: paths.length };
-    const story =
+    const report =
       paths.length === 1
         ? `No action of ${spec.module} is enabled in the initial state.`
         : `Never played: ${[...actions].join(', ')}. Raise depth, or remove from the driver what ${spec.module} cannot do.`;
-    return { verdict: 'vacuous', runs: paths.length, story };
+    return { verdict: 'vacuous', runs: paths.length, story: report };
   });
 }
 

@@ -1,6 +1,7 @@
 /** Names the state that a module keeps between runs, where it may have caused the verdict. */
-import { seededRandom } from '../harness/tla/modules/host.ts';
+
 import { printable } from '../harness/printable.ts';
+import { seededRandom } from '../harness/tla/modules/host.ts';
 import { type Variable, watchVariables } from './control/variables.ts';
 import type { Test } from './options.ts';
 import type { Result } from './result.ts';

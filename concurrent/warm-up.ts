@@ -1,9 +1,14 @@
 /** A test that takes the usual paths through a check, and runs none of the project's code. */
 import { kv } from '../harness/consistency/objects/kv.ts';
-import type { Test } from './options.ts';
+import type { Options } from './options.ts';
 import { client, unique } from './search/programs.ts';
 
-export const warmUpTest: Test = {
+interface Store {
+  get(key: string): Promise<number | null>;
+  put(key: string, value: number): Promise<void>;
+}
+
+export const warmUpTest: Options<Store> = {
   create(env) {
     const rows = new Map<string, number>();
     return env.wrap('store', {

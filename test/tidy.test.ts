@@ -16,6 +16,7 @@ import {
   fileNames,
   fileSizes,
   linesMax,
+  namedOdds,
   oneReader,
   openings,
   tlaText,
@@ -43,6 +44,13 @@ Next == \\/ Switch
 const cases: readonly Case[] = [
   ...importCases,
   pathsCase,
+  {
+    title: 'the probabilities of a search have names',
+    rule: namedOdds,
+    planted: { 'concurrent/search/walk.ts': 'const isLate = random() < 0.3;' },
+    findings: ['concurrent/search/walk.ts:1: a probability without a name: add it to odds.ts'],
+    clean: { 'concurrent/search/walk.ts': 'const isLate = random() < odds.late;' },
+  },
   {
     title: "declarations use the manual's words",
     rule: retiredNames,

@@ -11,6 +11,9 @@ import { hostSuffix, movedLines } from './source-line.ts';
 
 const testFile = /\.(test|spec)\.\w+$/;
 
+/** Vitest adds such a function for each export. */
+const exportGetter = /^(get\(\)|\(\) =>) ?\{ try \{ return [\w$.]+ \} catch \{\} ?\}$/;
+
 const takeCounts = (inspector: Inspector): readonly Profiler.ScriptCoverage[] =>
   inspector.ask<Profiler.TakePreciseCoverageReturnType>('Profiler.takePreciseCoverage').result;
 
@@ -59,7 +62,8 @@ function untakenBranches(inspector: Inspector, checks: readonly string[]): reado
       // What follows a `return` may be only a brace, or a comment.
       const code = /^(?:[\s;})]|\/\/.*|\/\*[\s\S]*?\*\/)*/.exec(textOf(range))![0].length;
       const isEmpty = range.startOffset + code === range.endOffset;
-      if (isEmpty || checks.some((check) => check.includes(textOf(whole)))) return [];
+      if (isEmpty || exportGetter.test(textOf(whole))) return [];
+      if (checks.some((check) => check.includes(textOf(whole)))) return [];
       return lineOf(range.startOffset + code) ?? [];
     });
     for (const line of lines.sort((a, b) => a - b)) places.add(`${relative('.', path)}:${line}`);

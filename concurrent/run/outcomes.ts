@@ -1,5 +1,5 @@
 /**
- * What the error or the HTTP status of a call means. A fault or a delay excuses the calls that it
+ * What the error or the HTTP status of a call means. A fault or a delay explains the calls that it
  * overlaps. A later call may be the first use of what it broke, so recovery.ts repeats that one.
  */
 import type { OutcomeType } from '../../harness/consistency/history.ts';
@@ -79,12 +79,12 @@ export class Outcomes {
     if (matches(this.#test.indeterminate)) return ending('info', 'declared');
     const isRefusal = matches(this.#test.refusals);
     // An injected error is indeterminate even if it matches `refusals`, because its request may have taken effect.
-    if (this.#isInjected(error)) return ending('info', isRefusal ? 'declared' : 'excused');
+    if (this.#isInjected(error)) return ending('info', isRefusal ? 'declared' : 'after a fault');
     if (isRefusal) return ending('fail', 'refusal');
-    if (this.#requests.isExplained?.(error)) return ending('info', 'excused');
+    if (this.#requests.isExplained?.(error)) return ending('info', 'after a fault');
     // Code often replaces a dependency's error with its own.
     if (this.#requests.faultedCalls.has(call.id) && !mistakes.test(text))
-      return ending('info', 'excused');
+      return ending('info', 'after a fault');
     if (this.#wasHeldUp(started) && !mistakes.test(text) && !causesOf(error).some(isRejection)) {
       const what = show(text.replace(/\w*\d[\w-]*/g, 'N'));
       this.#parts.recording.remarks.push(

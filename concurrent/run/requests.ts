@@ -2,6 +2,7 @@
  * Wrapped dependencies. A call of one is a request with two events, its effect and its answer. They are separate because
  * bugs hide on both sides: a write that is not awaited takes effect late, and a read is stale by the time it is answered.
  */
+
 import { AsyncResource } from 'node:async_hooks';
 import { isDeepStrictEqual } from 'node:util';
 import { checkWrapOptions } from '../check-options.ts';
@@ -10,6 +11,7 @@ import { type Control, noCall, type Owner } from '../control/control.ts';
 import type { AnyFunction } from '../control/globals.ts';
 import { sourceLine } from '../control/source-line.ts';
 import { copy, isThenable, show, showCall } from '../data.ts';
+import { requestFaults } from '../fault-tables.ts';
 import { unknown } from '../finding.ts';
 import type { Fault, WrapOptions } from '../options.ts';
 import type { Program } from './events.ts';
@@ -282,12 +284,13 @@ export class Requests {
       this.injected.add(error);
       this.#answer(request, true, error, false);
     };
-    if (fault === 'no answer') this.#perform(request, () => {});
-    else if (fault === 'error after effect') this.#perform(request, fail);
-    else fail();
+    const { effect, hasError } = requestFaults[fault];
+    const answer = hasError ? fail : () => {};
+    if (effect === 'first') this.#perform(request, answer);
+    else answer();
     // The target is never called, so it has no response to examine.
-    if (fault === 'error before effect') this.#examine(request, undefined);
-    if (fault !== 'effect after error') return;
+    if (effect === 'never') this.#examine(request, undefined);
+    if (effect !== 'late') return;
     const fire = () => {
       this.#note(request, () => 'takes effect late', false);
       this.#perform(request, () => {});

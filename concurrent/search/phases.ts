@@ -2,9 +2,11 @@
  * Places the faults and long delays of a run with hosts or databases. They are possible at every step, so a choice among
  * equals would spend them all on the first handshake. Each gets a random position in the expected length of the run instead.
  */
+
 import type { Event } from '../run/events.ts';
 import { faultName } from '../run/recording.ts';
 import { outageStepsMax } from '../run/scheduler.ts';
+import { odds } from './odds.ts';
 import { among } from './programs.ts';
 
 /** Returns a function that picks the rare event of a step, if it has one. */
@@ -17,19 +19,19 @@ export function phases(
   const positions = (count: number): number[] =>
     Array.from({ length: count }, () => random() * length).sort((a, b) => a - b);
   const due = {
-    fault: positions(random() < 0.15 ? 0 : Math.ceil(random() * faultsMax)),
+    fault: positions(random() < odds.noHostFault ? 0 : Math.ceil(random() * faultsMax)),
     timer: positions(among(random, [0, 0, 1, 1, 2, 4])),
   };
-  // Most outages are shorter than the run would be without them. Retries make the long ones expensive.
-  const outageMax = random() < 0.1 ? outageStepsMax : length;
+  // Most outages are shorter than the run would be without them.
+  const outageMax = random() < odds.longOutage ? outageStepsMax : length;
   const ends = new Map<Event, number>();
   return (rare, step) => {
     for (const event of rare.filter(({ kind }) => kind === 'recovery')) {
       // Outages of every order of magnitude are equally likely.
       if (!ends.has(event)) ends.set(event, step - 2 + outageMax ** random());
       if (step < ends.get(event)!) continue;
-      // Recovery code is the least tested, so the next fault often interrupts it.
-      if (due.fault.length > 0 && random() < 0.3) due.fault[0] = step + random() * 10;
+      if (due.fault.length > 0 && random() < odds.faultInRecovery)
+        due.fault[0] = step + random() * 10;
       return event;
     }
     for (const [kind, steps] of Object.entries(due)) {

@@ -2,12 +2,14 @@
  * Shrinks a failing run. Each candidate is run, and is kept only if it fails in the same way and is smaller. fast-check
  * cannot do this for us, because removing one call changes the meaning of all later random choices.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { seededRandom } from '../../harness/tla/modules/host.ts';
 import type { Test } from '../options.ts';
 import { type Call, type Chooser, isFault, type Program, type Step } from '../run/events.ts';
 import type { Recording } from '../run/recording.ts';
 import { planChooser, randomChooser } from './choosers.ts';
+import { odds } from './odds.ts';
 import { simplerValues } from './programs.ts';
 import { isJson } from './token.ts';
 import { type Attempt, isSameViolation, planOf, type Trial } from './trial.ts';
@@ -126,7 +128,7 @@ function* smallerRuns(test: Test, program: Program, recording: Recording): Gener
   const calls = program.clients.flat();
   const options = { ...test, microtasks: false, faultsMax: plan.filter(isFault).length };
   for (let round = 0; round < 10 * (calls.length - 1); round++) {
-    const removed = calls.filter(() => random() < 0.4).map(({ id }) => id);
+    const removed = calls.filter(() => random() < odds.removeCall).map(({ id }) => id);
     const length = recording.steps.length * (1 - removed.length / calls.length);
     yield {
       program: withoutCalls(test, program, removed),

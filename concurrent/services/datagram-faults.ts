@@ -3,17 +3,18 @@ import { faultName } from '../run/recording.ts';
 import type { Machine, World } from './world.ts';
 
 const kinds = ['loss', 'duplication'] as const;
-type Kind = (typeof kinds)[number];
+export type DatagramFault = (typeof kinds)[number];
 
 /** The sender and the receiver. */
 type Ends = readonly [Machine, Machine | undefined];
 
-export const isDatagramFault = (fault: string): fault is Kind => kinds.includes(fault as Kind);
+export const isDatagramFault = (fault: string): fault is DatagramFault =>
+  kinds.includes(fault as DatagramFault);
 
 export class DatagramFaults {
   readonly inFlight = new Set<Ends>();
   readonly #world: World;
-  readonly #due: { machine: Machine; kind: Kind; isScheduled: boolean }[] = [];
+  readonly #due: { machine: Machine; kind: DatagramFault; isScheduled: boolean }[] = [];
   #hasTraffic = false;
 
   constructor(world: World) {
@@ -34,12 +35,12 @@ export class DatagramFaults {
   }
 
   /** A fault of the scheduler expires with the calls, so that it cannot strike `finalCalls` or `atEnd`. */
-  add(machine: Machine, kind: Kind, isScheduled: boolean): void {
+  add(machine: Machine, kind: DatagramFault, isScheduled: boolean): void {
     this.#due.push({ machine, kind, isScheduled });
   }
 
   /** The fault of a datagram that is about to arrive, if any. */
-  take(ends: Ends): Kind | undefined {
+  take(ends: Ends): DatagramFault | undefined {
     if (ends[0] === ends[1]) return undefined;
     const { recording, scheduler } = this.#world.parts;
     this.#hasTraffic = true;

@@ -1,6 +1,5 @@
 /** The files of the corpus of a test of async code, and their division among the processes. */
 import { relative } from 'node:path';
-import { listOf } from '../../concurrent/check-options.ts';
 import type { Test } from '../../concurrent/options.ts';
 import { allVariations, type Variation } from '../../concurrent/run/events.ts';
 import { fitted, type Recipe } from '../../concurrent/search/recipe.ts';
@@ -20,6 +19,10 @@ type Check = (data: unknown) => boolean;
 
 const isNatural: Check = (data) => Number.isSafeInteger(data) && (data as number) >= 0;
 const isString: Check = (data) => typeof data === 'string';
+const listOf =
+  (check: Check): Check =>
+  (data) =>
+    Array.isArray(data) && data.every(check);
 const pairOf =
   (first: Check, second = first): Check =>
   (data) =>

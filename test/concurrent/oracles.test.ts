@@ -142,7 +142,7 @@ test('create may be async, and cleanup follows every run, including those that f
 });
 
 test.each<[string, object]>([
-  ['unknown option atend', { atend: fail }],
+  ['unknown option atend (did you mean atEnd?)', { atend: fail }],
   ['runs must be a whole number of at least 1, not 0', { runs: 0 }],
   ['give either calls or scenario', { calls: undefined }],
   ['calls.act.size must be a fast-check arbitrary', { calls: { act: { size: 1 } } }],

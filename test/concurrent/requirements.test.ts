@@ -4,7 +4,6 @@
  */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Requirement } from '../../concurrent/accounts.ts';
-import { allFaults, allHostFaults } from '../../concurrent/check-options.ts';
 import {
   assertConcurrent,
   driveBySpec,
@@ -12,6 +11,7 @@ import {
   type Options,
   register,
 } from '../../concurrent/concurrent.ts';
+import { allFaults, allHostFaults } from '../../concurrent/fault-tables.ts';
 import { check, sleep, specFile, summary } from './support.ts';
 
 type Subject = Record<'read' | 'last', () => Promise<unknown>>;

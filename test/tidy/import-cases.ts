@@ -1,5 +1,11 @@
 /** Trees that break and keep the import rules. */
-import { importCycles, importDirection, importLayers, nodeImports } from './imports.ts';
+import {
+  concurrentImports,
+  importCycles,
+  importDirection,
+  importLayers,
+  nodeImports,
+} from './imports.ts';
 import type { Case } from './tree.ts';
 
 export const importCases: readonly Case[] = [
@@ -54,6 +60,13 @@ export const importCases: readonly Case[] = [
       'harness/conformance/run/run.ts:1: harness/conformance/replay/plan.ts is above it',
     ],
     clean: { 'harness/conformance/replay/plan.ts': "import { run } from '../run/run.ts';" },
+  },
+  {
+    title: 'a layer of concurrent/ imports only those below it',
+    rule: concurrentImports,
+    planted: { 'concurrent/run/clients.ts': "import { World } from '../services/world.ts';" },
+    findings: ['concurrent/run/clients.ts:1: concurrent/services/world.ts is above it'],
+    clean: { 'concurrent/run/run.ts': "import { World } from '../services/world.ts';" },
   },
   {
     title: 'node: is imported only where there is I/O, and protocols import no package',

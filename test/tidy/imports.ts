@@ -129,6 +129,37 @@ export function importLayers(tree: Tree): readonly Finding[] {
   ];
 }
 
+/** The layers of concurrent/README.md, from the lowest. A file's own entry precedes its folder's. */
+const concurrentLayers: readonly (readonly string[])[] = [
+  [
+    'control/',
+    'services/databases/sqlite.ts',
+    'options.ts',
+    'check-options.ts',
+    'fault-tables.ts',
+    'data.ts',
+    'finding.ts',
+  ],
+  ['run/', 'search/programs.ts', 'oracles/generated.ts'],
+  ['services/'],
+  ['run/run.ts'],
+  ['search/', 'oracles/', 'accounts.ts'],
+];
+
+export function concurrentImports(tree: Tree): readonly Finding[] {
+  const level = (path: string): number => {
+    const name = path.replace('concurrent/', '');
+    const levels = [name, name.replace(/\/.*/, '/')].map((entry) =>
+      concurrentLayers.findIndex((layer) => layer.includes(entry)),
+    );
+    return levels.find((at) => at >= 0) ?? concurrentLayers.length;
+  };
+  return importsOf(tree)
+    .filter(({ from, to }) => partOf(from) === 'concurrent' && to.startsWith('concurrent/'))
+    .filter(({ from, to }) => level(to) > level(from))
+    .map(({ from, to, line }) => ({ path: from, line, message: `${to} is above it` }));
+}
+
 /** `node:` and packages, where there is no I/O: the harness also runs in a browser, protocols run anywhere. */
 export function nodeImports(tree: Tree): readonly Finding[] {
   return importsOf(tree)

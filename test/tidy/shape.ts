@@ -100,6 +100,18 @@ function exportOffence(statement: ts.Statement): string | undefined {
   return isDefault ? 'default export' : undefined;
 }
 
+/** The searches keep their probabilities in tables, each with its reason. */
+export function namedOdds(tree: Tree): readonly Finding[] {
+  return filesLike(tree, /^(concurrent|harness\/conformance\/fuzz)\/.*\.ts$/).flatMap(
+    ([path, text]) =>
+      [...text.matchAll(/\bchance\(0\.\d|\brandom\(\) [<>]=? 0\.\d/g)].map(({ index }) => ({
+        path,
+        line: lineAt(text, index),
+        message: 'a probability without a name: add it to odds.ts',
+      })),
+  );
+}
+
 export const columnsMax = 80;
 
 export function tlaText(tree: Tree): readonly Finding[] {

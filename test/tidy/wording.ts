@@ -50,7 +50,7 @@ const retiredName =
 
 /** The same for declarations in the code. Fields are exempt, because those of `--json` are released. */
 export function retiredNames(tree: Tree): readonly Finding[] {
-  return filesLike(tree, /^(?:harness|scripts|study)\/.*\.ts$/).flatMap(([path, text]) =>
+  return filesLike(tree, /^(?:harness|concurrent|scripts|study)\/.*\.ts$/).flatMap(([path, text]) =>
     [...text.matchAll(retiredName)].map((match) => ({
       path,
       line: lineAt(text, match.index),

@@ -1,5 +1,7 @@
 /** The cuts of a guided run. A packet may be late on any link, so they need no fault. */
+
 import { type Random, remembered } from '../../../harness/conformance/run/random.ts';
+import { odds } from '../odds.ts';
 import type { Mix } from './mix.ts';
 import { type Cut, isHost, type Packet, rank } from './packets.ts';
 
@@ -29,7 +31,7 @@ export function drawCut(victim: string, hosts: readonly string[], random: Random
     () => pick(hosts),
   );
   const byCoin = (keyOf: (packet: Packet) => unknown): Holds =>
-    remembered(keyOf, () => chance(0.35));
+    remembered(keyOf, () => chance(odds.holdByCoin));
   const isIsolated = chance(mix.isolate);
   const ofLinks: Holds = isIsolated
     ? ({ source, dest }) => source === victim || dest === victim
@@ -42,7 +44,7 @@ export function drawCut(victim: string, hosts: readonly string[], random: Random
         // Each type misses another host, so that each round of an operation meets another quorum.
         (packet) => packet.dest === missed(packet),
       ]);
-  const ofHosts = chance(mix.stop) ? stopping(ofLinks, pick(hosts), random) : ofLinks;
+  const ofHosts = chance(mix.stopRound) ? stopping(ofLinks, pick(hosts), random) : ofLinks;
   const isWithVictim = remembered(
     ({ source }: Packet) => source,
     () => chance(mix.withVictim),

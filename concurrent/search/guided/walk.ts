@@ -4,6 +4,7 @@
  */
 
 import { createRandom, type Random } from '../../../harness/conformance/run/random.ts';
+import { hostFaults } from '../../fault-tables.ts';
 import type { Test } from '../../options.ts';
 import {
   type Chooser,
@@ -12,6 +13,7 @@ import {
   type Event,
   type Program,
 } from '../../run/events.ts';
+import { odds } from '../odds.ts';
 import { drawCut, isolating, straggling } from './cuts.ts';
 import { Losses } from './losses.ts';
 import { type Mix, mixOf } from './mix.ts';
@@ -113,14 +115,14 @@ export class Walk implements Chooser {
 
   *#phase(): Steps {
     const [mix, { chance, pick }] = [this.#mix, this.#random];
-    yield* this.#cluster.recoveries.filter(() => chance(0.7));
+    yield* this.#cluster.recoveries.filter(() => chance(odds.recoverFirst));
     if (this.#culprit !== undefined || chance(mix.failover)) return yield* this.#failOver();
     const crash = chance(mix.reboot) ? this.#crash() : undefined;
     if (crash !== undefined) return yield* this.#reboot(crash);
     if (chance(mix.release) && this.#release())
       yield* this.#flow({ waits: false, echoes: false, copies: () => false });
     if (this.#culprit !== undefined) return;
-    if (chance(mix.recut))
+    if (chance(mix.changeCut))
       this.#recut(
         chance(mix.heal)
           ? chance(mix.straggle)
@@ -128,20 +130,20 @@ export class Walk implements Chooser {
             : noCut
           : drawCut(this.#host(), this.#hosts, this.#random, mix),
       );
-    const fault = chance(mix.fault) ? pick(this.#faults()) : undefined;
+    const fault = chance(mix.otherFault) ? pick(this.#faults()) : undefined;
     if (fault !== undefined) yield fault;
     yield* this.#call();
     const isRare = ({ type }: Packet): boolean => this.#packets.counts.get(type)! <= 2;
-    const copies = (packet: Packet): boolean => isRare(packet) && chance(mix.copy);
+    const copies = (packet: Packet): boolean => isRare(packet) && chance(mix.copyRare);
     yield* this.#flow({ waits: chance(mix.wait), echoes: chance(mix.echo), copies });
   }
 
   *#call(): Steps {
     const [mix, { chance, pick }] = [this.#mix, this.#random];
     for (
-      let odds = this.#cluster.calls().open > 0 ? mix.further : mix.call;
-      chance(odds);
-      odds = mix.overlap
+      let rate = this.#cluster.calls().open > 0 ? mix.callIfBusy : mix.callIfIdle;
+      chance(rate);
+      rate = mix.callTogether
     ) {
       const start = pick(this.#ranked(rank.start));
       if (start === undefined) break;
@@ -172,7 +174,11 @@ export class Walk implements Chooser {
   #host(): string {
     const [mix, { chance, pick }, { leader, active }] = [this.#mix, this.#random, this.#packets];
     const others = this.#hosts.filter((host) => host !== this.#victim);
-    const likely = chance(mix.leader) ? leader : chance(mix.active) ? active : undefined;
+    const likely = chance(mix.leaderAsVictim)
+      ? leader
+      : chance(mix.activeAsVictim)
+        ? active
+        : undefined;
     this.#victim = (chance(mix.sameVictim) ? this.#victim : likely) ?? pick(others);
     return this.#victim;
   }
@@ -180,12 +186,11 @@ export class Walk implements Chooser {
   #crash(): Event | undefined {
     const { chance, pick } = this.#random;
     const { leader, active } = this.#packets;
-    const again = chance(this.#mix.crashAgain) ? this.#crashed.at(-1) : undefined;
+    const again = chance(this.#mix.rebootSameHost) ? this.#crashed.at(-1) : undefined;
     const host = again ?? pick([this.#victim, leader, active, undefined]) ?? pick(this.#hosts);
     return pick(
       this.#faults().filter(
-        ({ target, hostFault }) =>
-          target === host && (hostFault === 'crash' || hostFault === 'power loss'),
+        ({ target, hostFault }) => target === host && hostFaults[hostFault!].stops !== undefined,
       ),
     );
   }
@@ -193,13 +198,13 @@ export class Walk implements Chooser {
   /** A host mostly restarts at once. It may get the answers to its former self, or leave some for its next one. */
   *#reboot(crash: Event): Steps {
     const [host, mix, { chance }] = [crash.target!, this.#mix, this.#random];
-    const echoes = this.#crashed.includes(host) && chance(0.8);
-    const saves = !echoes && chance(mix.save);
+    const echoes = this.#crashed.includes(host) && chance(odds.echoAfterReboot);
+    const saves = !echoes && chance(mix.saveAnswers);
     this.#crashed.push(host);
     yield crash;
-    const mayCopy = this.#packets.hasDatagrams && chance(0.7);
+    const mayCopy = this.#packets.hasDatagrams && chance(odds.copyAtReboot);
     if (chance(mix.freeRestart)) this.#recut(saves && !mayCopy ? straggling(host) : noCut);
-    if (chance(0.85)) yield* [...this.#cluster.recoveries];
+    if (chance(odds.restartAtOnce)) yield* [...this.#cluster.recoveries];
     let copiesLeft = saves && mayCopy ? this.#hosts.length - 1 : 0;
     const known = new Map(this.#packets.counts);
     const copies = ({ dest, type }: Packet): boolean =>
@@ -210,7 +215,11 @@ export class Walk implements Chooser {
   /** A late packet blocks the rest of its connection, so fewer of those stay late. */
   #recut(cut: Cut): void {
     const [mix, { chance }] = [this.#mix, this.#random];
-    const lateMax = !chance(mix.keep) ? rank.late : chance(mix.keepFree) ? rank.free : rank.held;
+    const lateMax = !chance(mix.keepHeld)
+      ? rank.late
+      : chance(mix.keepFree)
+        ? rank.free
+        : rank.held;
     const keepsStreams = chance(mix.keepStreams);
     this.#packets.recut(cut, ({ isDatagram, dest }) =>
       (isDatagram || keepsStreams) && isHost(dest) ? lateMax : -1,
@@ -242,7 +251,9 @@ export class Walk implements Chooser {
       : [rank.local, rank.free];
     const nextTimer = this.#timers(flow.waits);
     const loser =
-      !flow.isWhole && chance(mix.exploit) ? this.#losses.watch(cluster.apps()) : undefined;
+      !flow.isWhole && chance(mix.failoverAfterLoss)
+        ? this.#losses.watch(cluster.apps())
+        : undefined;
     packets.kinds.clear();
     packets.types.clear();
     let last: Packet | undefined;

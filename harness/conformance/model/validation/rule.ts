@@ -39,6 +39,13 @@ export function applyRule(rule: Rule, value: unknown, path: string, found: Findi
   else found.problems.push(`has a ${path} that is not ${rule.wanted}${hintFor(value, path)}`);
 }
 
+/** Whether the rule finds no problem in the value. */
+export function conforms(rule: Rule, value: unknown): boolean {
+  const found: Findings = { problems: [], unknown: [] };
+  applyRule(rule, value, '', found);
+  return found.problems.length + found.unknown.length === 0;
+}
+
 /** A bundler may append a number to the name of a function, and an anonymous one is named after its field. */
 function hintFor(value: unknown, path: string): string {
   const name = typeof value === 'function' ? value.name.replace(/\d+$/, '') : '';

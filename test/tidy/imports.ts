@@ -140,7 +140,7 @@ const concurrentLayers: readonly (readonly string[])[] = [
     'data.ts',
     'finding.ts',
   ],
-  ['run/', 'search/programs.ts', 'oracles/generated.ts'],
+  ['run/', 'search/programs.ts', 'search/recipe.ts', 'oracles/generated.ts'],
   ['services/'],
   ['run/run.ts'],
   ['search/', 'oracles/', 'accounts.ts'],

@@ -2,6 +2,7 @@
  * `npm run bench -- observe`: how soon a specification exposes flaws in ordinary async code, or with `without-spec` the client history.
  * The nine of fuzz/flaws.ts are planted in examples/replicated-service, and six in bench/services. Do not tune the search on those six.
  * With `from-corpus`, each search begins with the corpus that a search of the correct code has left.
+ * With `with-states`, the tests of the example and of Raft name the states of service-states.ts.
  */
 
 import { flaws as casPaxosFlaws } from '../../../bench/services/caspaxos/flaws.ts';
@@ -20,6 +21,7 @@ import { print } from '../../command/output.ts';
 import type { StoredRuns } from '../../fuzz/stored-runs.ts';
 import { TestCorpus } from '../../fuzz/test-corpus.ts';
 import { root } from '../../repository.ts';
+import { raftStates, replicationStates } from './service-states.ts';
 
 const file = 'examples/replicated-service/replica.ts';
 
@@ -121,7 +123,9 @@ export async function benchServiceFlaws(
     return new TestCorpus(corpora.get(key)!);
   };
   for (const [name, load] of named.length > 0 ? named : all) {
-    const test = await configured(load);
+    const states = name in serviceFlaws ? replicationStates : name in raftFlaws && raftStates;
+    const steering = names.includes('with-states') && states && { sometimes: states as never };
+    const test = { ...(await configured(load)), ...steering };
     const cells: string[] = [];
     for (const seed of seeds) {
       const corpus = names.includes('from-corpus') ? await corpusFor(name, seed) : undefined;

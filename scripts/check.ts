@@ -86,7 +86,7 @@ export async function check(
   for (const target of targets) {
     const result = await checkOne(target, options);
     results.push(result);
-    if (options.json !== true) printResult(result, options.update === true);
+    if (options.json !== true) printResult(result, options);
     if (failed === undefined && !isAsExpected(result)) {
       failed = target;
       exitCode = exitCodeOfCheck(result);
@@ -171,16 +171,17 @@ async function checkOne(target: Target, { json, workers }: CheckOptions): Promis
   return withExpectation(result, expected);
 }
 
-function printResult(result: CheckResult, isUpdating: boolean): void {
+/** An expected counterexample is printed only if its configuration was named. */
+function printResult(result: CheckResult, options: CheckCommandOptions): void {
   const { verdict, config, violated } = result;
   const isExpected = isAsExpected(result);
   const remark = verdict !== 'ok' && isExpected ? `${violated ?? verdict}, as expected` : violated;
   print(searchLine(config, remark, reported(result)));
-  if (isExpected) return;
+  if (isExpected && options.config === undefined) return;
   for (const text of [result.error, result.story]) if (text !== undefined) print(plain(text));
   const differences = result.differences ?? [];
   for (const difference of differences) print(`  ${colors.red(plain(difference))}`);
-  if (verdict === 'ok' && differences.length > 0 && !isUpdating)
+  if (verdict === 'ok' && differences.length > 0 && options.update !== true)
     print('  If these counts are right, --update writes them into the model.');
 }
 

@@ -7,6 +7,7 @@ import { all, isTyping, onClick, one } from './dom.ts';
 import { Explore } from './explore.ts';
 import { Lab } from './lab.ts';
 import { startLesson } from './lesson.ts';
+import { explainOperators } from './operators.ts';
 import { Playground } from './playground.ts';
 import { protocolData, protocolPlayer } from './protocol.ts';
 import { loadScript, once } from './scripts.ts';
@@ -51,6 +52,7 @@ function start(): void {
   startLesson();
 }
 
+if (typeof document !== 'undefined') explainOperators();
 if (typeof document === 'undefined') serveRequests();
 else if (document.getElementById('lab')) void editableData().then((data) => new Lab(data).follow());
 else if (document.getElementById('playground'))

@@ -5,6 +5,7 @@ import {
   bracketMatching,
   HighlightStyle,
   indentOnInput,
+  indentService,
   StreamLanguage,
   syntaxHighlighting,
 } from '@codemirror/language';
@@ -78,10 +79,18 @@ const tlaTooltips = hoverTooltip(({ state }, position) => {
   return { pos: line.from + found.index, above: true, create: () => ({ dom }) };
 });
 
+/** A body goes to the right of the bullets before it, and a bullet below the last list's first. */
+const tlaIndentation = indentService.of((context, position) => {
+  const line = context.lineAt(position, -1).text.replace(/\\\*.*/, '');
+  if (/(?:[^=]==|:|\b(?:THEN|ELSE|IN))\s*$/.test(line))
+    return (/^(?:\s|\/\\|\\\/)*/.exec(line)?.[0].length ?? 0) + 2;
+  return /^.*(?:==|:|\b(?:THEN|ELSE|IN)) +(?=\/\\|\\\/)/.exec(line)?.[0].length;
+});
+
 const colours = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--soft)' },
-  { tag: tags.keyword, color: 'var(--tone-3)' },
-  { tag: [tags.string, tags.number], color: 'var(--tone-0)' },
+  { tag: tags.keyword, color: 'var(--keyword)' },
+  { tag: [tags.string, tags.number], color: 'var(--string)' },
   { tag: [tags.heading, tags.function(tags.definition(tags.variableName))], fontWeight: '700' },
 ]);
 
@@ -139,11 +148,11 @@ function create(parent: HTMLElement, { onChange, onLine }: EditorEvents): Editor
     open(file, text, line) {
       if (file !== shown || text !== view.state.doc.toString()) {
         const language = isSpecification(file)
-          ? [tla, tlaTooltips]
+          ? [tla, tlaTooltips, tlaIndentation]
           : file.endsWith('.txt')
             ? []
             : [typescript, EditorView.lineWrapping];
-        const label = EditorView.contentAttributes.of({ 'aria-label': file });
+        const label = EditorView.contentAttributes.of({ 'aria-label': file, tabindex: '0' });
         view.setState(EditorState.create({ doc: text, extensions: [common, language, label] }));
       }
       shown = file;

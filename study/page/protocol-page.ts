@@ -25,8 +25,9 @@ export interface ProtocolPage {
 
 export function protocolPage(page: ProtocolPage): string {
   const { entry, model, lesson, word, lab } = page;
+  const hasOwnLab = lab?.startsWith('index.html') === false;
   const path = pathThrough(page.entries);
-  const main = markup`<div class="top wide"><h1>${entry.title}</h1><nav class="tabs" aria-label="Views"><a href="#view=lesson" aria-current="page">Lesson</a>${lab && markup`<a href="${lab}">Lab</a>`}<a href="#view=explore">Explore</a><a href="#view=code">Code</a></nav></div>
+  const main = markup`<div class="top wide"><h1>${entry.title}</h1><nav class="tabs" aria-label="Views"><a href="#view=lesson" aria-current="page">Lesson</a>${hasOwnLab && markup`<a href="${lab}">Lab</a>`}<a href="#view=explore">Explore</a><a href="#view=code">Code</a></nav></div>
 <main><article id="view-lesson" class="prose wide">${lessonView(page)}</article>
 <section id="view-explore" class="wide" data-taught="${JSON.stringify(lesson.scenarios)}" data-revision="${provenanceOf(model).revision}" data-command="npx lockstep replay ${word} --token" hidden>${exploreView}</section>
 <section id="view-code" class="wide" hidden>${codeView}</section>

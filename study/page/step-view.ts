@@ -134,7 +134,7 @@ function isFalse(passage: Passage, index: number, verdict: Verdict): boolean {
   return index > 0 && within !== undefined && new RegExp(`\\b${within}\\b`).test(text);
 }
 
-/** A line of TypeScript wraps, indented past its own start. A line of TLA+ never does, because its alignment has a meaning. */
+/** A line of TypeScript wraps, indented past its own start. A line of TLA+ wraps only on a phone, and past its bullets, because their alignment has a meaning. */
 export function lineView(
   { text, inks = [] }: Line,
   language: Language,
@@ -142,8 +142,9 @@ export function lineView(
   names?: readonly string[],
 ): Markup {
   const depth = language === 'tla' ? 0 : text.search(/\S|$/);
+  const hanging = language === 'tla' && `;--hanging:${/^(?:\s|\/\\|\\\/)*/.exec(text)?.[0].length}`;
   const [category = 'none', other = category] = inks;
-  return markup`<span class="line ${kind}" style="--in:${depth};--a:var(--${category});--b:var(--${other})" data-category="${inks.join(' ')}">${codeMarkup(text.slice(depth), language, names)}\n</span>`;
+  return markup`<span class="line ${kind}" style="--in:${depth}${hanging};--a:var(--${category});--b:var(--${other})" data-category="${inks.join(' ')}">${codeMarkup(text.slice(depth), language, names)}\n</span>`;
 }
 
 export function codeView(text: string, language: Language): Markup {

@@ -19,10 +19,10 @@ export function wordsMarkup(words: Words): Markup {
 const foldedFrom = 110;
 
 export function valueMarkup(text: string): Markup {
-  // Browsers would break this operator at its hyphen.
+  // Browsers would break a line inside these symbols.
   const parts = text
-    .split(/(\|->)/)
-    .map((part) => (part === '|->' ? markup`<b>${part}</b>` : part));
+    .split(/(\|->|<<|>>)/)
+    .map((part, index) => (index % 2 === 1 ? markup`<b>${part}</b>` : part));
   return text.length < foldedFrom
     ? markup`<code class="value">${parts}</code>`
     : markup`<code class="value long" tabindex="0">${parts}</code>`;

@@ -17,7 +17,7 @@ PROPERTY NoStarvationProp`;
 export const tlaGuide = `
 A TLA+ specification says which states a system can start in, and which steps it can take. It does not run like a program.
 A model checker tries every order of the steps, and reports one in which a property fails. This page takes ten minutes, and is
-enough to read the specifications on this site. Point at any operator, here or there, to see what it means.
+enough to read the specifications on this site. Point at any operator or tap it, here or there, to see what it means.
 
 ## A state is the values of the variables
 
@@ -35,7 +35,7 @@ Init ==
 first state. \`phase\` is a **function**, which programmers call a map: every client is \`"idle"\`. \`holders\` is a set, and empty.
 
 \`==\` gives a name to a formula. A column of \`/\\\` is a list of things that must all be true. Indentation decides what belongs to
-an item, so lines of TLA+ are never wrapped.
+an item.
 
 ## An action relates a state to the next one
 

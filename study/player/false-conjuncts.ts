@@ -3,7 +3,7 @@ import { placesApart } from '../../harness/conformance/mapping/difference.ts';
 import type { Falsehood } from '../../harness/tla/spec.ts';
 import { guardAdvice } from '../../harness/tla/syntax/javascript-advice.ts';
 import { show } from '../../harness/tla/values/print.ts';
-import { code, value, type Words } from './words.ts';
+import { code, listed, value, type Words } from './words.ts';
 
 /**
  * `phase[TM] = "collecting" is false, as phase[TM] is "aborted"`. `action`: the requested action, without the
@@ -36,7 +36,13 @@ export function refusal(falsehood: Falsehood, action: string): Words {
 /** The false guard of an action in a reader's module, with advice if it was meant as an assignment. */
 export function whyNotEnabled(guard: Falsehood, action: string): Words {
   const advice = guardAdvice(guard.text);
-  return [...refusal(guard, action), ...(advice === undefined ? [] : [`; ${advice}`])];
+  const bound = new Map(guard.bindings.map((each) => [each.name, show(each.value)]));
+  const where = [...bound].map(([name, text]) => value(`${name} = ${text}`));
+  return [
+    ...(where.length === 0 ? [] : ['for ', ...listed(where), ', ']),
+    ...refusal(guard, action),
+    ...(advice === undefined ? [] : [`; ${advice}`]),
+  ];
 }
 
 /** The engine cuts a long argument short. Half a value explains nothing, so it is left out. */

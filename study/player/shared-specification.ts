@@ -9,7 +9,7 @@ export interface SharedSpecification {
 
 export const emptySpecification: SharedSpecification = {
   module: `---- MODULE Playground ----
-EXTENDS Integers, Sequences, FiniteSets
+EXTENDS Naturals, Sequences, FiniteSets
 
 \\* Declare the VARIABLES, and define Init and Next.
 

@@ -53,6 +53,20 @@ export function testPlayground(site: Site): void {
     await expect.poll(() => page.workers().length, { timeout: 30_000 }).toBe(0);
   });
 
+  test('indents the body of a definition, and aligns its bullets', async () => {
+    await write(page, 'Grant(c) ==');
+    await page.keyboard.type('\n/\\ \\E x \\in c :\nx\n');
+    expect(await textsOf(page, '#module .cm-line')).toEqual([
+      'Grant(c) ==',
+      '  /\\ \\E x \\in c :',
+      '       x',
+      '       ',
+    ]);
+    await write(page, 'Init == /\\ a');
+    await page.keyboard.type('\n/\\ b');
+    expect((await textsOf(page, '#module .cm-line'))[1]).toBe('        /\\ b');
+  });
+
   test('shows a counterexample of the stored draft, and fits a phone', async () => {
     await write(page, draft);
     await write(page, 'INIT Init NEXT Next INVARIANT Small', '#config');

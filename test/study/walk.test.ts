@@ -40,7 +40,9 @@ test('offers the enabled steps with their changes, and the false guard of the ot
   const position = after(lockData, 'Lock.cfg', ['Request(alice)', 'Request(bob)', 'Acquire(bob)']);
   expect(offered(position)).toEqual(['Release(bob): phase[bob] "holding" → "idle"; holders − bob']);
   expect(position.disabled.map(({ action }) => action)).toEqual(['Request', 'Acquire']);
-  expect(plainText(position.disabled[1]!.why)).toBe('holders = {} is false, as holders is {bob}');
+  expect(plainText(position.disabled[1]!.why)).toBe(
+    'for c = alice, holders = {} is false, as holders is {bob}',
+  );
 });
 
 test('reports a false invariant, and repeats a run only as far as an edit allows', () => {

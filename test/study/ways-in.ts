@@ -156,6 +156,24 @@ export function testWaysIn(site: Site): void {
     },
   );
 
+  test('explains an operator on a tap and by keys, and cuts off no TLA+ on a phone', async () => {
+    const page = await site.open('tla.html');
+    await page.setViewport({ width: 390, height: 800, hasTouch: true });
+    await page.tap('.word[title^="maps to"]');
+    await page.waitForSelector('.explained');
+    expect(await textOf(page, '#meaning')).toMatch(/^\|-> maps to/);
+    await page.focus('pre.tla');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Enter');
+    expect(await textOf(page, '#meaning')).toMatch(/^VARIABLES a part of the state/);
+    const cut = await page.$$eval('pre.tla', (all) =>
+      all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent),
+    );
+    expect(cut).toEqual([]);
+    await page.close();
+  });
+
   test('says whether the quorums of its sliders overlap', async () => {
     const page = await site.open('quorums.html');
     expect(await textOf(page, '.toy p')).toMatch(/N = 5, W = 3, R = 2. The read can miss/);

@@ -18,7 +18,7 @@ import {
   uninterrupted,
   writeAll,
 } from './file-calls.ts';
-import { checkInPlace } from './folder-place.ts';
+import { checkInPlace, DisplacedError } from './folder-place.ts';
 
 export type Change = Exclude<StorageEffect, { readonly kind: 'sync' | 'halt' }>;
 
@@ -31,6 +31,10 @@ interface OpenFile {
   isGone: boolean;
   /** The error of a write that failed since the last sync. */
   failure: SyncOutcome;
+  /** The size after this node's last change. */
+  size: number;
+  /** Another program has shortened the file. A later write would hide that behind a hole. */
+  wasCut: boolean;
 }
 
 export class Folder {
@@ -46,8 +50,12 @@ export class Folder {
     this.#names = opened(calls.openSync(path, 'r'));
   }
 
+  /** A program cannot create a folder, so one such as `lost+found` is not its own. */
   names(): readonly FileName[] {
-    return readdirSync(this.#path).map(fileNameOf).sort();
+    return readdirSync(this.#path, { withFileTypes: true })
+      .filter((entry) => !entry.isDirectory())
+      .map(({ name }) => fileNameOf(name))
+      .sort();
   }
 
   bytesAt(name: FileName, [from, to]: Range): Buffer {
@@ -101,10 +109,12 @@ export class Folder {
     });
   }
 
-  /** Throws DisplacedError if another program has deleted or replaced the file, or the directory for `/`. */
+  /** Throws DisplacedError if another program has deleted, replaced or cut the file, or the directory for `/`. */
   checkInPlace(name: FileName): void {
-    if (name === '/') checkInPlace(this.#calls, this.#names.file, this.#path);
-    else checkInPlace(this.#calls, this.#fileOf(name).file, this.#pathOf(name));
+    if (name === '/') return checkInPlace(this.#calls, this.#names.file, this.#path);
+    const open = this.#fileOf(name);
+    checkInPlace(this.#calls, open.file, this.#pathOf(name));
+    if (this.#isCut(open)) throw new DisplacedError(this.#pathOf(name));
   }
 
   /** Syncs in progress still complete. */
@@ -118,16 +128,27 @@ export class Folder {
     if (known !== undefined) return known;
     const open = opened(this.#calls.openSync(this.#pathOf(name), flags));
     this.#open.set(name, open);
+    open.size = this.#sizeOf(open);
     return open;
+  }
+
+  #sizeOf({ file }: OpenFile): number {
+    return this.#calls.fstatSync(file).size;
+  }
+
+  #isCut(open: OpenFile): boolean {
+    return open.wasCut || this.#sizeOf(open) < open.size;
   }
 
   #tried(name: FileName, change: (file: number) => void): void {
     const open = this.#fileOf(name);
+    open.wasCut = this.#isCut(open);
     try {
       change(open.file);
     } catch (error) {
       open.failure = outcomeOf(error);
     }
+    open.size = this.#sizeOf(open);
   }
 
   #rename(from: FileName, to: FileName): void {
@@ -169,7 +190,7 @@ export class Folder {
 }
 
 function opened(file: number): OpenFile {
-  return { file, syncs: 0, isGone: false, failure: 'ok' };
+  return { file, syncs: 0, isGone: false, failure: 'ok', size: 0, wasCut: false };
 }
 
 function outcomeOf(error: unknown): SyncOutcome {

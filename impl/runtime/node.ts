@@ -216,6 +216,7 @@ export class RealNode {
   /**
    * The operation fails at once, with the cause, if it is invalid or the node has stopped. Undefined: the program does not
    * take this operation now. In these cases nothing has happened. If the node stops later, the outcome is `info`.
+   * The operation is not copied, so the caller must not change it afterwards.
    */
   call(operation: unknown): Promise<Outcome> | undefined {
     const { protocol, self } = this.#options;

@@ -148,6 +148,21 @@ describe.runIf(findServer('mariadbd'))('MariaDB', () => {
     expect(await sql('select * from item', work)).toHaveLength(1);
   });
 
+  test.each([
+    ['view', 'create view item as select * from view_live.item'],
+    [
+      'trigger',
+      'create table item (n int); create trigger copy after delete on item for each row delete from trigger_live.item',
+    ],
+  ])('a %s must not lead to a database that may be in use', async (kind, link) => {
+    await createDatabase(`${kind}_live`, 'create table item (n int); insert into item values (1)');
+    await createDatabase(`${kind}_test`, link);
+    await expect(
+      simulate((env) => env.database(urlOf(`${kind}_test`), { reset: 'delete from item' })),
+    ).rejects.toThrow(`can change "${kind}_live"`);
+    expect(await sql('select * from item', urlOf(`${kind}_live`))).toHaveLength(1);
+  });
+
   test('a disposable database stays marked', async () => {
     await createDatabase('large', 'create table item as select seq from seq_1_to_200');
     const use = (more = {}) =>

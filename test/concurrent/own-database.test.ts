@@ -43,6 +43,8 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
   test.each([
     ['latest', 101, false, 'more than 100 rows'],
     ['blog_dev', 3, false, 'its name'],
+    ['proddb', 3, false, 'its name'],
+    ['blog_stage', 3, false, 'its name'],
     ['ab_tests_production', 3, false, 'its name'],
     ['blog', 3, true, 'another program'],
     ['team_test', 500, true, 'another program'],
@@ -57,6 +59,21 @@ describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
       expect(await sql(name, 'table item')).toBe(0);
     },
   );
+
+  test('a foreign table must not lead to a database that may be in use', async () => {
+    await fill('depot', 200);
+    await sql('postgres', 'create database depot_test');
+    const { hostname, port, username } = new URL(url);
+    await sql(
+      'depot_test',
+      `create extension postgres_fdw;
+      create server s foreign data wrapper postgres_fdw options (host '${hostname}', port '${port}', dbname 'depot');
+      create user mapping for public server s options (user '${username}');
+      create foreign table item (n int) server s`,
+    );
+    await expect(use('depot_test')).rejects.toThrow(/can change "depot"/);
+    expect(await sql('depot', 'table item')).toBe(200);
+  });
 
   test("leftovers, fixtures and the test's own connections are admitted", async () => {
     await fill('blog_test', 500);

@@ -1,5 +1,5 @@
 /** The files of a node: any name, none outside the folder, and syncs that say what went wrong. */
-import { readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
@@ -34,6 +34,26 @@ test.prop([fc.string({ unit: 'binary' }), fc.string({ unit: 'binary' })], { seed
     expect(entryOf(one)).toMatch(/^(?!\.)[a-z0-9._%-]+$/);
   },
 );
+
+test('a folder among the files is ignored', () => {
+  const path = temporaryFolder();
+  mkdirSync(join(path, 'lost+found'));
+  const folder = new Folder(path, systemCalls);
+  expect(folder.read().size).toBe(0);
+  folder.close();
+});
+
+test.each([false, true])('a file that another program cuts is lost; written again: %s', (again) => {
+  const path = temporaryFolder();
+  const folder = new Folder(path, systemCalls);
+  folder.change({ kind: 'write', file: 'log', offset: 0, bytes: 'one two' });
+  folder.change({ kind: 'truncate', file: 'log', size: 3 });
+  folder.checkInPlace('log');
+  truncateSync(join(path, 'log'));
+  if (again) folder.change({ kind: 'write', file: 'log', offset: 3, bytes: 'more' });
+  expect(() => folder.checkInPlace('log')).toThrow('lost its data');
+  folder.close();
+});
 
 test('files hold what was written, cut and renamed, with short writes too', () => {
   const path = temporaryFolder();

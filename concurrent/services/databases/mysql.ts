@@ -26,6 +26,22 @@ async function readCatalogue(admin: MysqlAdmin): Promise<Catalogue> {
   return catalogue;
 }
 
+const definitionsQuery = `select view_definition from information_schema.views
+    where table_schema = database() and is_updatable = 'YES'
+  union all select action_statement from information_schema.triggers where trigger_schema = database()`;
+
+/** The other databases whose tables an updatable view or a trigger names. */
+async function linkedDatabases(admin: MysqlAdmin): Promise<readonly string[]> {
+  const definitions = (await admin.rows(definitionsQuery)).join(' ').toLowerCase();
+  if (definitions === '') return [];
+  const catalogue = await readCatalogue(admin);
+  return [...definitions.matchAll(/(`[^`]+`|[\w$]+)\s*\.\s*(`[^`]+`|[\w$]+)/g)]
+    .map((names) => names.map((name) => name.replaceAll('`', '')))
+    .flatMap(([, database = '', table = '']) =>
+      catalogue.get(database)?.has(table) ? [database] : [],
+    );
+}
+
 async function readMark(admin: MysqlAdmin): Promise<{ identity: string; isMarked: boolean }> {
   const [identity = '', mark] = (await admin.all(markQueries)).map(String);
   return { identity, isMarked: mark === identity };
@@ -85,6 +101,7 @@ export function openMysql(url: string, hasRealClock: boolean): Server {
     realTimeout: "the server's lock timeout",
     usage: async () => ({
       size: await countRows(admin),
+      linked: await linkedDatabases(admin),
       unit: 'row',
       clientPorts: await admin.clientPorts(),
       ...(await readMark(admin)),

@@ -27,11 +27,12 @@ export const migrationLogs =
   /(^|\.)"?(_*((knex|prisma|drizzle|kysely|schema|mikro_orm|typeorm)_|pg)?migrations?(_lock)?|flyway_schema_history|databasechangelog(lock)?|sequelizemeta)"?$/i;
 
 const testWords = /\b(tests?|testing|testdb|lockstep)\b/i;
-const workWords = /\b(dev|development|prod|production|staging|live)\b/i;
+const workWords = /\b(dev|development|prd|prod|production|stage$|staging|live)(db|data)?\b/i;
 
 const wordsOf = (name: string): string => name.replace(/[_\d]|(?<=[a-z])(?=[A-Z])/g, ' ');
 
 export const isNamedForWork = (database: string): boolean => workWords.test(wordsOf(database));
+const isNamedForTests = (database: string): boolean => testWords.test(wordsOf(database));
 
 interface Inspection {
   readonly size: number;
@@ -39,6 +40,8 @@ interface Inspection {
   readonly isMarked: boolean;
   readonly isShared: boolean;
   readonly objection: string | undefined;
+  /** A database that is not named for tests, and that a statement in this one can change. */
+  readonly reached: string | undefined;
 }
 
 export class Ownership {
@@ -95,18 +98,23 @@ export class Ownership {
 
   async #admit(): Promise<void> {
     const first = await this.#inspect();
+    if (first.reached !== undefined)
+      this.#refuse(`a view, trigger or foreign table in it can change ${show(first.reached)}`);
     if (first.objection !== undefined && !(await this.#hasOnlyLeftovers(first))) {
       await sleep(closingMillis);
       const { objection } = await this.#inspect();
-      const { database, address } = this.#server;
-      if (objection !== undefined)
-        throw new Error(
-          `database ${show(database)} at ${showAddress(address)} looks like somebody's work: ${objection}. ` +
-            'Nothing was changed. If its data may be destroyed, give env.database the option disposable: true.',
-        );
+      if (objection !== undefined) this.#refuse(objection);
     }
     this.#deservesMark ||= first.isMarked;
     this.#wasEmpty = first.size === 0 && !first.isShared && !isNamedForWork(this.#server.database);
+  }
+
+  #refuse(objection: string): never {
+    const { database, address } = this.#server;
+    throw new Error(
+      `database ${show(database)} at ${showAddress(address)} looks like somebody's work: ${objection}. ` +
+        'Nothing was changed. If its data may be destroyed, give env.database the option disposable: true.',
+    );
   }
 
   /** An older note has no identity. */
@@ -121,10 +129,10 @@ export class Ownership {
 
   async #inspect(): Promise<Inspection> {
     const { database, address } = this.#server;
-    const { size, unit, clientPorts, identity, isMarked } = await this.#server.usage();
+    const { size, unit, clientPorts, identity, isMarked, linked } = await this.#server.usage();
     const isLarge = size > leftoversMax;
     const isShared = hasOtherClient(address, clientPorts);
-    const isForTests = isMarked || testWords.test(wordsOf(database));
+    const isForTests = isMarked || isNamedForTests(database);
     const isWork = isNamedForWork(database)
       ? size > 0
       : isForTests
@@ -137,7 +145,9 @@ export class Ownership {
         ? ', and its name is not that of a test database'
         : '';
     const objection = `it has ${amount} ${unit}${size === 1 ? '' : 's'}${sign}`;
-    return { size, identity, isMarked, isShared, objection: isWork ? objection : undefined };
+    const reached = linked?.find((name) => isNamedForWork(name) || !isNamedForTests(name));
+    const found = { size, identity, isMarked, isShared, reached };
+    return { ...found, objection: isWork ? objection : undefined };
   }
 }
 

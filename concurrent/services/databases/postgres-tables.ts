@@ -58,6 +58,15 @@ export async function countRows(admin: Client): Promise<number> {
   return Math.max(own, await countIn(admin, 'm'));
 }
 
+/** The databases behind foreign tables, where their server names one. */
+export async function linkedDatabases(admin: Client): Promise<readonly string[]> {
+  const { rows } = await admin.query(`select distinct option_value as name
+    from pg_foreign_table join pg_foreign_server s on s.oid = ftserver, pg_options_to_table(srvoptions)
+    where option_name = 'dbname' and option_value <> current_database()
+      and has_table_privilege(ftrelid, 'insert, update, delete, truncate')`);
+  return rows.map(({ name }) => name);
+}
+
 /** Whether a row, or the bound of a partition, has a date of the real year or its neighbours. */
 export async function hasRealDates(admin: Client): Promise<boolean> {
   const years = `\\m${realYears()}`;

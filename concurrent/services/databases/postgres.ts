@@ -4,7 +4,13 @@ import { driverModules } from './drivers.ts';
 import { PostgresClock } from './postgres-clock.ts';
 import { readMark, writeMark } from './postgres-mark.ts';
 import { PostgresSession, type Settings } from './postgres-session.ts';
-import { countRows, hasRealDates, markSequences, readTables } from './postgres-tables.ts';
+import {
+  countRows,
+  hasRealDates,
+  linkedDatabases,
+  markSequences,
+  readTables,
+} from './postgres-tables.ts';
 import type { RunContext, Server, Session } from './server.ts';
 
 function clientFor(url: string): Client {
@@ -101,6 +107,7 @@ export function openPostgres(url: string, hasRealClock: boolean): Server {
       const { rows } = await admin.query(connectionsQuery);
       return {
         size: await countRows(admin),
+        linked: await linkedDatabases(admin),
         unit: 'row',
         clientPorts: rows.map((row) => row.client_port ?? 0),
         ...(await readMark(admin)),

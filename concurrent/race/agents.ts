@@ -13,6 +13,7 @@ export class Agents {
   readonly #server = net.createServer();
   readonly #all = new Map<net.Socket, Remote<AgentMethods>>();
   readonly #byId = new Map<string, Remote<AgentMethods>>();
+  #holds = 0;
 
   async listen(path: string, listener: CommandMethods): Promise<void> {
     this.#server.on('connection', (socket) => {
@@ -47,9 +48,21 @@ export class Agents {
     return this.#byId.get(agentOf(id))!;
   }
 
-  /** It does not wait, because a process may be blocked, as in `spawnSync`. */
   pause(isPaused: boolean): void {
-    for (const ask of this.#all.values()) ask('pause', isPaused).catch(() => {});
+    this.#tell('pause', isPaused);
+  }
+
+  /** Returns the function that ends the hold. Holds may overlap. */
+  hold(): () => void {
+    if (this.#holds++ === 0) this.#tell('hold', true);
+    return () => {
+      if (--this.#holds === 0) this.#tell('hold', false);
+    };
+  }
+
+  /** It does not wait, because a process may be blocked, as in `spawnSync`. */
+  #tell(name: 'pause' | 'hold', value: boolean): void {
+    for (const ask of this.#all.values()) ask(name, value).catch(() => {});
   }
 
   close(): void {

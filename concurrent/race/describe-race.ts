@@ -1,8 +1,8 @@
 /** Turns a failed run into a finding: plain data, without a credential. */
 import { shortened } from '../services/databases/sql-text.ts';
-
+import { describeCrash } from './describe-crash.ts';
 import type { Failure } from './pair.ts';
-import type { Place } from './protocol.ts';
+import type { Crash, Place } from './protocol.ts';
 import { redact, redactRow } from './secrets.ts';
 import { type Member, mentions } from './write.ts';
 
@@ -32,6 +32,8 @@ export interface Race {
   readonly requests: readonly { readonly route: string; readonly status: number }[];
   readonly steps: readonly RaceStep[];
   readonly rows: readonly RaceRow[];
+  /** If it is set, the finding is this crash, and there are no rows. */
+  readonly crash?: Crash | undefined;
   readonly advice: string;
   /** The hosts whose answers came from the first call. */
   readonly recorded: readonly string[];
@@ -45,7 +47,11 @@ export function nameOf([one, other]: readonly [Member, Member]): string {
 const tablesOf = ({ rows }: Pick<Race, 'rows'>): readonly string[] =>
   [...new Set(rows.map(({ table }) => table))].sort();
 
-function adviceFor(rows: readonly RaceRow[], { errors, sent }: Failure, server: string): string {
+function adviceFor(
+  rows: readonly RaceRow[],
+  { errors, sent, crash }: Failure,
+  server: string,
+): string {
   const lock =
     server === 'MongoDB'
       ? 'let an atomic update of one document decide (findOneAndUpdate, findOneAndDelete)'
@@ -61,6 +67,8 @@ function adviceFor(rows: readonly RaceRow[], { errors, sent }: Failure, server: 
     sent.some(({ held: { statement } }) => !statement.mayWrite && mentions(statement.text!, table));
   const doubled = tablesOf({ rows }).filter(isInsertedByBoth);
   const checked = doubled.filter(isRead);
+  if (crash !== undefined)
+    return `Catch the error, and answer the request.\nTo avoid the error, ${lock}.`;
   if (errors.includes(true))
     return 'A request failed, and left some of its writes.\nA transaction around them usually closes this.';
   if (checked.length > 0 && rows.every(({ table }) => doubled.includes(table)))
@@ -97,12 +105,13 @@ export function describeRace(
       places,
     })),
     rows: rows.slice(0, rowsMax),
+    crash: failure.crash && describeCrash(failure.crash, members),
     advice: adviceFor(rows, failure, server),
     recorded: [...new Set(members.flatMap(({ write }) => write.recorded))],
   };
 }
 
-/** Two races have one cause if the same tables are wrong, and they share a write. */
+/** Two races have one cause if the same tables are wrong or both crash, and they share a write. */
 export function haveOneCause(one: Race, other: Race): boolean {
   const writesOf = (race: Race): readonly string[] =>
     race.steps
@@ -110,5 +119,7 @@ export function haveOneCause(one: Race, other: Race): boolean {
       .map(({ statement, places }) => JSON.stringify([statement, places.slice(0, 2)]));
   const writes = writesOf(one);
   const sharesWrite = writesOf(other).some((write) => writes.includes(write));
-  return sharesWrite && String(tablesOf(one)) === String(tablesOf(other));
+  return (
+    sharesWrite && !one.crash === !other.crash && String(tablesOf(one)) === String(tablesOf(other))
+  );
 }

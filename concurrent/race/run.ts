@@ -6,7 +6,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Refusal } from '../services/databases/server.ts';
 import type { Adapter, Statement } from './databases/adapter.ts';
-import { type AgentMethods, agentOf, isRepetition, type Place, type Remote } from './protocol.ts';
+import {
+  type AgentMethods,
+  agentOf,
+  type Crash,
+  isRepetition,
+  type Place,
+  type Remote,
+} from './protocol.ts';
 import type { DatabaseProxy, Held, Link } from './proxy.ts';
 import type { Schedule, Side } from './schedules.ts';
 import type { Traffic } from './traffic.ts';
@@ -20,6 +27,8 @@ const lockMillis = 4;
 const lateMillis = 40;
 /** A request that is silent for this long needs the statements that came without its label. */
 const adoptionMillis = 1000;
+/** After a crash, the rest of the request may still be computing. */
+const crashMillis = 200;
 const statementsMax = 2000;
 
 export interface Stage {
@@ -58,6 +67,8 @@ export interface Played {
   readonly sent: readonly Sent[];
   /** The longest time that the application took between two statements. */
   readonly pauseMillis: number;
+  /** The run has ended there, so its rows mean nothing. */
+  readonly crash?: Crash | undefined;
 }
 
 interface Request {
@@ -87,6 +98,7 @@ export class Run {
   readonly #deferredBefore: number;
   #running: Request;
   #failure: string | undefined;
+  #crash: Crash | undefined;
   #isDraining = false;
   #isProcessGone = false;
   #pauseMillis = 0;
@@ -115,21 +127,32 @@ export class Run {
       }
       if (this.#links().some(({ wire }) => wire.isInTransaction))
         throw new Refusal('a repetition leaves a transaction open');
-      const statuses = this.#requests.map(({ status }) => status!);
-      // A wrong password may answer 401 and count the attempt. That is its usual effect, and no failure.
-      const errors = this.#requests.map(
-        ({ isError, status, member }) =>
-          isError! && (status! < 400 || status !== member.write.status),
-      );
-      return { statuses, errors, sent: this.#sent, pauseMillis: this.#pauseMillis };
+      return this.#played();
     } catch (error) {
       await this.#drain();
-      throw error;
+      if (this.#crash === undefined) throw error;
+      return this.#played();
     } finally {
       // Nothing of the others may pass between two runs.
       traffic.claim = () => false;
       for (const { id } of this.#requests) ask('forget', id).catch(() => {});
     }
+  }
+
+  #played(): Played {
+    const statuses = this.#requests.map(({ status = 0 }) => status);
+    // A wrong password may answer 401 and count the attempt. That is its usual effect, and no failure.
+    const errors = this.#requests.map(
+      ({ isError, status, member }) =>
+        isError! && (status! < 400 || status !== member.write.status),
+    );
+    return {
+      statuses,
+      errors,
+      sent: this.#sent,
+      pauseMillis: this.#pauseMillis,
+      crash: this.#crash,
+    };
   }
 
   #choose(step: number): Request | undefined {
@@ -217,9 +240,15 @@ export class Run {
   /** A request may go on after its answer. */
   async #awaitRest(request: Request): Promise<void> {
     if (request.member.write.isLate) await sleep(lateMillis);
-    const { outside } = await this.#stage.ask('settle', request.id);
+    const { outside, crash } = await this.#stage.ask('settle', request.id);
     await this.#stage.proxy.awaitLogins(request.id);
     if (outside.length > 0) throw new Refusal(`a repetition would call ${outside.join(', ')}`);
+    if (crash !== undefined) {
+      this.#crash = crash;
+      // The end of the process would have released these locks.
+      for (const link of this.#links(request)) if (link.wire.isInTransaction) link.destroy();
+      throw new Refusal(crash.message);
+    }
     request.isSettled = request.held.length === 0 && this.#busyLinks(request).length === 0;
   }
 
@@ -257,6 +286,7 @@ export class Run {
       this.#busyLinks().length === 0 && (this.#isProcessGone || this.#requests.every(isOver));
     this.#isDraining = true;
     for (const held of this.#requests.flatMap((one) => one.held.splice(0))) held.link.release(held);
+    if (this.#crash !== undefined) await sleep(crashMillis);
     if (!(await proxy.until(isQuiet, silenceMillis / 2))) {
       // They may wait for a statement that has lost its label.
       this.#adoptDeferred();

@@ -1,6 +1,7 @@
 /** The text of a race, and the summary of what was covered. */
 import type { PairAccount } from '../../concurrent/race/coverage.ts';
 import type { Race, RaceRow, RaceStep } from '../../concurrent/race/describe-race.ts';
+import type { Place } from '../../concurrent/race/protocol.ts';
 import { excerpt } from '../../concurrent/services/world.ts';
 import { printable } from '../../harness/printable.ts';
 import { bracket, plural } from '../command/output.ts';
@@ -14,17 +15,22 @@ const idleRoutesMax = 10;
 
 export const letterOf = (request: number): string => 'AB'[request]!;
 
-export function summaryOf({ name }: Race): string {
-  return `${name}: two requests at once leave rows that no serial order gives`;
+export function summaryOf({ name, crash }: Race): string {
+  const effect = crash ? 'crash the process' : 'leave rows that no serial order gives';
+  return `${name}: two requests at once ${effect}`;
+}
+
+function placeLines(places: readonly Place[], indent: string): readonly string[] {
+  const lines = places.slice(0, 2).map(({ file, line }) => `${shortPath(file)}:${line}`);
+  return lines.length > 0 ? [`${indent}     ${lines.join(', from ')}`] : [];
 }
 
 function stepLines({ request, statement, result, hasWaited, places }: RaceStep): string[] {
   const indent = ' '.repeat(2 + 4 * request);
   const outcome = [hasWaited ? 'waits for a lock' : '', result].filter(Boolean).join(', then ');
-  const lines = places.slice(0, 2).map(({ file, line }) => `${shortPath(file)}:${line}`);
   return [
     `${indent}${letterOf(request)}  ${statement}${outcome && `  -> ${outcome}`}`,
-    ...(lines.length > 0 ? [`${indent}     ${lines.join(', from ')}`] : []),
+    ...placeLines(places, indent),
   ];
 }
 
@@ -43,22 +49,35 @@ function rowLine({ table, surplus, row }: RaceRow, all: readonly RaceRow[]): str
   return `  ${amount} ${table} {${excerpt(columns.join(', '), rowLengthMax)}}`;
 }
 
+function effectLines({ rows, crash }: Race): readonly string[] {
+  if (crash !== undefined)
+    return [
+      'Nothing catches this error, so Node ends the process, unless that has a global handler:',
+      `  ${crash.message}`,
+      ...placeLines(crash.places, ''),
+    ];
+  if (rows.length === 0)
+    return ['The rows differ from those of every serial order in their times.'];
+  const lines = rows.map((row) => rowLine(row, rows));
+  return ['Compared with the closest serial order, this run leaves:', ...lines];
+}
+
 /** Without the first line, which has the verdict. */
 export function detailLines(race: ReportedRace): readonly string[] {
-  const { requests, steps, rows, recorded } = race;
+  const { requests, steps, recorded } = race;
   const lines = steps.map(stepLines);
   const omitted = lines.length - stepsMax;
   if (omitted > 1) lines.splice(stepsMax / 2, omitted, [`  ... ${omitted} more statements ...`]);
   return [
     '',
-    ...requests.map(({ route, status }, at) => `  ${letterOf(at)}: ${route} answers ${status}`),
+    ...requests.map(
+      ({ route, status }, at) =>
+        `  ${letterOf(at)}: ${route} ${status ? `answers ${status}` : 'does not answer'}`,
+    ),
     '',
     ...lines.flat(),
     '',
-    rows.length > 0
-      ? 'Compared with the closest serial order, this run leaves:'
-      : 'The rows differ from those of every serial order in their times.',
-    ...rows.map((row) => rowLine(row, rows)),
+    ...effectLines(race),
     '',
     ...race.advice.split('\n'),
     ...(recorded.length > 0

@@ -8,23 +8,33 @@ import {
   type AgentMethods,
   type CommandMethods,
   connectMethods,
+  type Effects,
   type Settings,
   settingsVariable,
 } from '../protocol.ts';
+import { catchCrashes } from './crashes.ts';
 import { redirectDatabase } from './database-sockets.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { watchOutsideCalls } from './outside-calls.ts';
-import { patchTimers, setPaused, shortTimersOf } from './pause.ts';
+import { patchTimers, setHeld, setPaused, shortTimersOf } from './pause.ts';
 import { repeat } from './repeat.ts';
 import { recorded, watchRequests } from './requests.ts';
 import { adjustRunner } from './runners.ts';
 import { lastPlaces } from './source-lines.ts';
-import { works } from './work.ts';
+import { awaitWorkers, endRace, raceStrays, watchServers } from './strays.ts';
+import { type Work, works } from './work.ts';
 
 /** Taken now, because a test's fake timers replace it. */
 const { setImmediate: turn } = timers;
 
+function effectsOf({ calls, outside, isRepetition, crash }: Work): Effects {
+  const strays = (isRepetition && raceStrays()?.outside) || [];
+  const recorded = [...new Set(calls.map(({ host }) => host))];
+  return { outside: [...new Set([...outside, ...strays])], recorded, crash };
+}
+
 const methods: AgentMethods = {
+  hold: setHeld,
   pause: setPaused,
   repeat,
   async settle(id) {
@@ -32,9 +42,10 @@ const methods: AgentMethods = {
     await turn();
     await shortTimersOf(work);
     await turn();
-    const hosts = work.calls.map(({ host }) => host);
-    return { outside: [...work.outside], recorded: [...new Set(hosts)] };
+    return effectsOf(work);
   },
+  awaitWorkers: (id) => awaitWorkers().then(() => effectsOf(works.get(id)!)),
+  endRace,
   where: (id) => lastPlaces(works.get(id)!),
   forget(id) {
     works.delete(id);
@@ -44,11 +55,17 @@ const methods: AgentMethods = {
 
 function start(settings: Settings): void {
   const socket = net.connect(settings.control).unref();
-  socket.on('close', () => setPaused(false));
+  socket.on('close', () => {
+    setHeld(false);
+    setPaused(false);
+    void endRace();
+  });
   watchOutsideCalls();
   redirectDatabase(settings);
   recordHttpCalls();
   patchTimers();
+  watchServers();
+  catchCrashes();
   watchRequests(connectMethods<CommandMethods>(socket, methods), socket);
   adjustRunner();
 }

@@ -2,6 +2,7 @@
 import http from 'node:http';
 import { memorySocket } from './memory-socket.ts';
 import { recordedRequests, refusalOf } from './outside-calls.ts';
+import { callerOf, transport } from './strays.ts';
 import { current, type HttpCall, patch, type Work } from './work.ts';
 
 const framingHeaders = /^(content-length|transfer-encoding|connection)$/i;
@@ -58,7 +59,7 @@ function record(request: http.ClientRequest, call: HttpCall): void {
 
 function answer(request: http.ClientRequest, work: Work, call: HttpCall): void {
   const response = takeResponse(work, call);
-  const error = response === undefined ? refusalOf(call.host) : undefined;
+  const error = response === undefined ? refusalOf(call.host, work) : undefined;
   const socket = memorySocket();
   request.onSocket(socket);
   request.once('socket', () => {
@@ -74,36 +75,36 @@ function patchAgents(): void {
     'addRequest',
     (addRequest) =>
       function (request: http.ClientRequest, ...rest) {
-        const work = current.getStore();
-        if (work === undefined) return addRequest.call(this, request, ...rest);
         const host = String(request.getHeader('host') ?? request.host);
         const call = newCall(request.method, host, request.path);
-        if (work.isRepetition) return answer(request, work, call);
-        work.calls.push(call);
-        record(request, call);
+        const work = callerOf(host);
+        if (work?.isRepetition) return answer(request, work, call);
+        work?.calls.push(call);
+        if (work) record(request, call);
         // The callbacks of the request still belong to the work, but its connection does not.
         patch(request, 'emit', (emit) => (...args) => {
           return current.run(work, () => emit.apply(request, args));
         });
-        return current.run(undefined, () => addRequest.call(this, request, ...rest));
+        return current.run(transport, () => addRequest.call(this, request, ...rest));
       },
   );
 }
 
 function patchFetch(): void {
   patch(globalThis, 'fetch', (fetch) => async (input, init) => {
-    const work = current.getStore();
-    const url = work && URL.parse(String(input?.url ?? input));
-    if (!work || !url) return fetch(input, init);
+    const url = URL.parse(String(input?.url ?? input));
+    const work = url?.host ? callerOf(url.host) : undefined;
+    const send = (): Promise<Response> => current.run(transport, () => fetch(input, init));
+    if (!work || !url) return send();
     const call = newCall(init?.method ?? input.method ?? 'GET', url.host, url.pathname);
     if (work.isRepetition) {
       const { status, headers, body } = takeResponse(work, call) ?? {};
-      if (status === undefined) throw refusalOf(call.host);
+      if (status === undefined) throw refusalOf(call.host, work);
       const content = statusesWithoutBody.includes(status) ? null : body;
       return new Response(content, { status, headers: headers! });
     }
     work.calls.push(call);
-    const response: Response = await current.run(undefined, () => fetch(input, init));
+    const response = await send();
     const { status, headers } = response;
     const keep = (body: ArrayBuffer): void => {
       call.response = { status, headers: [...headers], body: Buffer.from(body) };

@@ -7,7 +7,8 @@ import dgram from 'node:dgram';
 import http2 from 'node:http2';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
-import { current, type Method, patch } from './work.ts';
+import { callerOf, transport } from './strays.ts';
+import { current, type Method, patch, type Work } from './work.ts';
 
 /** The sockets to the database. */
 export const exempt = new WeakSet<object>();
@@ -35,8 +36,7 @@ export function connectArguments(args: readonly unknown[]): {
 }
 
 /** Notes the call. Returns the error with which it must fail, if a repetition makes it. */
-export function refusalOf(target: string): Error | undefined {
-  const work = current.getStore();
+export function refusalOf(target: string, work: Work | undefined): Error | undefined {
   work?.outside.add(target);
   if (!work?.isRepetition) return undefined;
   return new Error(`lockstep race: a repeated request may not call ${target}`);
@@ -54,8 +54,9 @@ function watchSockets(): void {
       function (this: net.Socket, ...args) {
         if (exempt.has(this)) return connect.apply(this, args);
         const { host = 'localhost', port, path } = connectArguments(args).options;
-        targets.set(this, path || `${host}:${port}`);
-        const error = refusalOf(targets.get(this)!);
+        const target = path || `${host}:${port}`;
+        targets.set(this, target);
+        const error = refusalOf(target, callerOf(target));
         if (error === undefined) return connect.apply(this, args);
         fail(this, error);
         return Object.assign(this, { connecting: true });
@@ -67,7 +68,10 @@ function watchSockets(): void {
   const write: Method = net.Socket.prototype.write;
   net.Socket.prototype.write = function (this: net.Socket, ...args: unknown[]) {
     const target = recordedRequests.has(Reflect.get(this, '_httpMessage')) || targetOf(this);
-    const error = typeof target === 'string' ? refusalOf(target) : undefined;
+    // A write without a request passes, because a client of Redis or a broker polls all the time.
+    const work = current.getStore();
+    const error =
+      typeof target === 'string' && work !== transport ? refusalOf(target, work) : undefined;
     if (error === undefined) return write.apply(this, args);
     fail(this, error);
     return false;
@@ -77,7 +81,8 @@ function watchSockets(): void {
 function guarded(targetOf: (args: readonly unknown[]) => string): (original: Method) => Method {
   return (original) =>
     function (...args) {
-      const error = refusalOf(targetOf(args));
+      const target = targetOf(args);
+      const error = refusalOf(target, callerOf(target));
       if (error !== undefined) throw error;
       return original.apply(this, args);
     };

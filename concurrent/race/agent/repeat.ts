@@ -6,6 +6,7 @@ import { messageOf } from './http-calls.ts';
 import { memorySocket } from './memory-socket.ts';
 import { afterEnd, recorded, repetitions } from './requests.ts';
 import { trace } from './source-lines.ts';
+import { beginRace } from './strays.ts';
 import { current, newWork, patch } from './work.ts';
 
 let isOutputPatched = false;
@@ -40,11 +41,11 @@ export function repeat({ id, of, beside, path, isTraced, run }: Repetition): Pro
     hasErrors ||= chunk.includes('"errors":[{');
   });
   dropOutputOfRepetitions();
+  beginRace(host.server);
   const endTracing = isTraced ? trace(work) : undefined;
   return new Promise<Reply>((resolve) => {
-    socket
-      .once('close', () => resolve({ status: 0, isError: true }))
-      .once('finish', () => socket.destroy());
+    work.onCrash = () => resolve({ status: 0, isError: true });
+    socket.once('close', work.onCrash).once('finish', () => socket.destroy());
     repetitions.set(socket, (response) => {
       afterEnd(response, () => {
         const status = response.statusCode;

@@ -11,6 +11,7 @@ import type { CommandMethods, Remote } from '../protocol.ts';
 import { mutationOf, type Routed, routeOf, secretsOf } from './describe-request.ts';
 import { pairsOf, tap } from './http-calls.ts';
 import { afterPause } from './pause.ts';
+import { undelivered } from './strays.ts';
 import { agentId, current, emitWithin, type Method, newWork, patch, type Work } from './work.ts';
 
 /** A response that has begun and does not end within this time is a stream. */
@@ -109,16 +110,23 @@ function observe(exchange: Exchange, ask: Remote<CommandMethods>, control: Contr
   const abandon = (): void => {
     if (!isOpen) return;
     isOpen = false;
+    work.isAnswered = true;
     deliver();
     ask('abandon', work.id).catch(() => {});
   };
-  const deliver = holdAnswer(exchange, () => {
+  const release = holdAnswer(exchange, () => {
     timer = timers.setTimeout(abandon, streamMillis);
   });
+  const deliver = (): void => {
+    undelivered.delete(work);
+    release();
+  };
+  undelivered.set(work, exchange.server);
   response.once('close', abandon);
   afterEnd(response, () => {
     if (!isOpen) return;
     isOpen = false;
+    work.isAnswered = true;
     timers.clearTimeout(timer);
     one.isLimited = /^(x-)?rate-?limit/im.test(Reflect.get(response, '_header'));
     const content = Buffer.concat(body);

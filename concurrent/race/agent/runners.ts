@@ -2,8 +2,8 @@
 import { realpathSync } from 'node:fs';
 import Module, { createRequire } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
-import { pausedMillis } from './pause.ts';
-import { current, patch } from './work.ts';
+import { heldMillis } from './pause.ts';
+import { current, type Method, patch } from './work.ts';
 
 /** Each flag is added unless the command line matches its pattern. */
 const flags: readonly (readonly [script: RegExp, given: RegExp, flag: string])[] = [
@@ -23,36 +23,59 @@ function extendMocha(script: string): void {
     (timeout) =>
       function (...args) {
         const value = timeout.apply(this, args);
-        return args.length === 0 && value > 0 ? value + Math.ceil(pausedMillis()) : value;
+        return args.length === 0 && value > 0 ? value + Math.ceil(heldMillis()) : value;
       },
   );
 }
 
-/** A repetition's calls go into a record that no test can see. */
-function hideCallsFromJest(): void {
+const isRepeating = (): boolean => current.getStore()?.isRepetition === true;
+
+/** A repetition's calls go into a record that no test can see, and use up no `mockReturnValueOnce`. */
+function hideCallsFromJest(prototype: object): void {
+  patch(
+    prototype,
+    '_ensureMockState',
+    (ensure) =>
+      function (mock) {
+        return isRepeating() ? this._defaultMockState() : ensure.call(this, mock);
+      },
+  );
+  patch(
+    prototype,
+    '_ensureMockConfig',
+    (ensure) =>
+      function (mock) {
+        const config = ensure.call(this, mock);
+        return isRepeating()
+          ? { ...config, specificMockImpls: [...config.specificMockImpls] }
+          : config;
+      },
+  );
+}
+
+/** Every spy and stub of Sinon counts its calls in this function. */
+const hiddenFromSinon = (invoke: Method): Method =>
+  function (behaviour, self, args) {
+    return isRepeating() ? behaviour.apply(self, args) : invoke.call(this, behaviour, self, args);
+  };
+
+function hideCallsFromMocks(): void {
   const known = new WeakSet<object>();
-  patch(Module, '_load', (load) => (name, ...rest) => {
-    const loaded = load.call(Module, name, ...rest);
+  patch(Module, '_load', (load) => (name, parent, ...rest) => {
+    const loaded = load.call(Module, name, parent, ...rest);
+    const isOfSinon = /^\.\/proxy-invoke(\.js)?$/.test(name) && /\bsinon\b/.test(parent?.filename);
+    if (isOfSinon && typeof loaded === 'function') return hiddenFromSinon(loaded);
     const prototype = name === 'jest-mock' ? loaded.ModuleMocker?.prototype : undefined;
-    if (!prototype?._ensureMockState || !prototype._defaultMockState || known.has(prototype))
+    if (!prototype?._ensureMockConfig || !prototype._defaultMockState || known.has(prototype))
       return loaded;
     known.add(prototype);
-    patch(
-      prototype,
-      '_ensureMockState',
-      (ensure) =>
-        function (mock) {
-          return current.getStore()?.isRepetition
-            ? this._defaultMockState()
-            : ensure.call(this, mock);
-        },
-    );
+    hideCallsFromJest(prototype);
     return loaded;
   });
 }
 
 export function adjustRunner(): void {
-  if (/jest/.test(process.argv[1] ?? '')) hideCallsFromJest();
+  hideCallsFromMocks();
   if (!isMainThread) return;
   try {
     const script = realpathSync(process.argv[1]!).replaceAll('\\', '/');

@@ -31,15 +31,17 @@ function isOfHelper(frames: readonly string[], at: number): boolean {
 
 /** It reads the text of the stack, so the source maps of a test runner apply. */
 function placesOf({ stack }: Error): readonly Place[] {
-  const all = String(stack)
+  return String(stack)
     .split('\n')
     .filter((_, at, frames) => !isOfHelper(frames, at))
-    .flatMap((frame) => locationOf(frame) ?? []);
-  return all
-    .filter(({ path }) => path !== all[0]!.path && isAbsolute(path))
+    .flatMap((frame) => locationOf(frame) ?? [])
+    .filter(({ path }) => !path.endsWith('/race-agent.cjs') && isAbsolute(path))
     .filter(({ path }) => !path.includes('/node_modules/'))
     .map(({ path, line }) => ({ file: path, line }));
 }
+
+export const placesOfError = (error: unknown): readonly Place[] =>
+  placesOf(Object(error)).slice(0, placesMax);
 
 /** Whether the caller of the calling function is the application's own code. */
 export const isCalledByApplication = (): boolean => placesOf(capture(4)).length > 0;

@@ -1,6 +1,7 @@
 /** The work that a request causes, which is followed through callbacks and promises. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomBytes } from 'node:crypto';
+import type { Crash } from '../protocol.ts';
 
 /** An HTTP call to an outside service. */
 export interface HttpCall {
@@ -19,6 +20,12 @@ export interface Work {
   readonly outside: Set<string>;
   /** The short timers that the application's own code has set. */
   readonly timers: NodeJS.Timeout[];
+  isAnswered?: boolean;
+  /** Whether the first request has left an error uncaught. */
+  hasUncaughtError?: boolean | undefined;
+  /** Of a repetition: what would have ended the process. */
+  crash?: Crash;
+  onCrash?(): void;
   /** While a repetition is traced: where it has started asynchronous operations. */
   stacks?: Error[] | undefined;
 }
@@ -34,6 +41,7 @@ export function newWork(id: string, repeated?: Work): Work {
     calls: [...(repeated?.calls ?? [])],
     outside: new Set(),
     timers: [],
+    hasUncaughtError: repeated?.hasUncaughtError,
   };
   works.set(id, work);
   return work;

@@ -27,6 +27,8 @@ interface Sequence {
 export interface PostgresState extends Saved {
   readonly contents: ReadonlyMap<string, Content>;
   readonly sequences: readonly Sequence[];
+  /** For each table, a digest of where its rows are stored. */
+  readonly layouts: ReadonlyMap<string, string>;
 }
 
 interface Schema {
@@ -52,8 +54,8 @@ const schemaQuery = `select t.*, (select string_agg(quote_ident(attname), ', ' o
     from pg_class c, pg_namespace n, pg_depend where n.oid = relnamespace and objid = c.oid and deptype = 'e')`;
 
 const digestOf = (table: string): string =>
-  `select count(*) || ' ' || coalesce(sum(hashtextextended((t.*)::text, 0)), 0) as digest
-    from (select * from only ${table} limit ${rowsMax + 1}) t`;
+  `select count(*) || ' ' || coalesce(sum(hash), 0) as digest, sum(hashtextextended(place::text, hash)) as layout
+    from (select hashtextextended((t.*)::text, 0), t.ctid from only ${table} t limit ${rowsMax + 1}) t (hash, place)`;
 
 export class PostgresRows {
   readonly #admin: Client;
@@ -85,7 +87,7 @@ export class PostgresRows {
 
   save(): Promise<PostgresState> {
     return this.#transaction('begin isolation level repeatable read', 'commit', async () => {
-      const digests = await this.#digests();
+      const { digests, layouts } = await this.#digests();
       const total = [...digests.values()].reduce((sum, one) => sum + Number.parseInt(one, 10), 0);
       if (total > rowsMax) throw new Refusal('the database has more than 100,000 rows');
       const changed = [...digests].filter(([name, one]) => this.#known.get(name)?.digest !== one);
@@ -107,6 +109,7 @@ export class PostgresRows {
       return {
         tables: Object.fromEntries([...this.#known].map(([name, { rows }]) => [name, rows])),
         contents: new Map(this.#known),
+        layouts,
         sequences: results.flat() as unknown as Sequence[],
       };
     });
@@ -126,7 +129,24 @@ export class PostgresRows {
     await this.#setSequences(state, marksSequences);
   }
 
-  async #rewrite(state: PostgresState, changed: readonly string[]): Promise<void> {
+  /** `delete` leaves gaps, into which later rows go. `truncate` does not, but is slower. */
+  reorder(state: PostgresState): Promise<void> {
+    return this.#transaction('begin', 'commit', async () => {
+      const { layouts } = await this.#digests();
+      const moved = [...layouts].filter(([name, layout]) => state.layouts.get(name) !== layout);
+      await this.#rewrite(
+        state,
+        moved.map(([name]) => name),
+        true,
+      );
+    });
+  }
+
+  async #rewrite(
+    state: PostgresState,
+    changed: readonly string[],
+    truncates = false,
+  ): Promise<void> {
     if (changed.length === 0) return;
     const names = new Set(changed);
     for (const table of names)
@@ -147,7 +167,9 @@ export class PostgresRows {
     await this.#all([
       'set constraints all immediate',
       ...triggers.map(({ disable }) => disable),
-      ...together(tables.map(({ name }) => `delete from only ${name}`)),
+      ...(truncates
+        ? [`truncate ${tables.map(({ name }) => `only ${name}`).join(', ')}`]
+        : together(tables.map(({ name }) => `delete from only ${name}`))),
       ...together(inserts),
       ...triggers.map(({ enable }) => enable),
     ]);
@@ -166,17 +188,19 @@ export class PostgresRows {
   }
 
   async #differing({ contents }: PostgresState): Promise<readonly string[]> {
-    const digests = await this.#digests();
+    const { digests } = await this.#digests();
     const isSame =
       digests.size === contents.size && [...contents.keys()].every((name) => digests.has(name));
     if (!isSame) throw new Refusal('its tables have changed');
     return [...digests.keys()].filter((name) => contents.get(name)!.digest !== digests.get(name));
   }
 
-  async #digests(): Promise<ReadonlyMap<string, string>> {
+  async #digests(): Promise<Record<'digests' | 'layouts', ReadonlyMap<string, string>>> {
     const { tables } = this.#schema;
     const results = await this.#all(tables.map(({ name }) => digestOf(name)));
-    return new Map(tables.map(({ name }, at) => [name, results[at]![0]!.digest!]));
+    const column = (key: string): ReadonlyMap<string, string> =>
+      new Map(tables.map(({ name }, at) => [name, results[at]![0]![key]!]));
+    return { digests: column('digest'), layouts: column('layout') };
   }
 
   async #all(statements: readonly string[]): Promise<Record<string, string>[][]> {

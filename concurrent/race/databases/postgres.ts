@@ -61,6 +61,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
     save: () => withRows((rows) => rows.save()),
     rehearse: (state) => withRows((rows) => rows.rehearse(state)),
     restore: (state, marks = false) => withRows((rows) => rows.restore(state, marks)),
+    reorder: (state) => withRows((rows) => rows.reorder(state)),
     release,
   };
 }

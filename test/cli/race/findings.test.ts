@@ -58,6 +58,36 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /add': 'violation' });
   });
 
+  test('reports a crash, which the suite survives', async () => {
+    const ran = await race(folder, await newDatabase(), fixture('crash'));
+    expect(ran.stdout).toMatch(
+      /\[violation] POST \/users: two requests at once crash the process.*does not answer.*duplicate key/s,
+    );
+    expect(ran.stdout).toMatch(/TypeError: Cannot read properties.*\n +\S*crash\.js:\d+/);
+    expect(ran.stdout).toContain('process.exit(1) was called');
+    expect(ran.stdout).toMatch(
+      /skipped +POST \/always: it crashes even if .* one at a time: .*\*\*\*/,
+    );
+    expect(ran.stdout).toMatch(/ok +POST \/handled/);
+    expect(ran.stdout).toContain('[violation] 3 races');
+    expect(ran.stdout).not.toMatch(/The command failed|hunt3r/);
+  });
+
+  test('is unknown if the process is killed during a race', async () => {
+    const result = resultOf(await race(folder, await newDatabase(), fixture('killed'), '--json'));
+    expect(result.pairs).toMatchObject([
+      { outcome: 'unknown', reason: 'the process has ended during the race' },
+    ]);
+  });
+
+  test('races a limit that rests on rows, and skips one in memory', async () => {
+    const result = resultOf(await race(folder, await newDatabase(), fixture('limits'), '--json'));
+    expect(result.pairs).toMatchObject([
+      { name: 'POST /hourly', outcome: 'violation' },
+      { name: 'POST /counted', outcome: 'skipped', reason: expect.stringContaining('rate limit') },
+    ]);
+  });
+
   test('passes correct routes, and remarks on a status that no serial order gives', async () => {
     const result = resultOf(await race(folder, await newDatabase(), fixture('correct'), '--json'));
     expect(result.pairs.map(({ outcome }) => outcome)).toEqual(Array(8).fill('ok'));

@@ -1,8 +1,9 @@
 import pg from 'pg';
-import { describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Coverage, outOfTime } from '../../../concurrent/race/coverage.ts';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
 import { commandWith } from '../../../scripts/race/race-options.ts';
+import { quotedForCmd } from '../../../scripts/race/suite.ts';
 import { serve } from '../../concurrent/servers.ts';
 import {
   fixture,
@@ -16,6 +17,7 @@ import {
 } from './support.ts';
 
 const folder = workingFolder();
+afterEach(() => vi.unstubAllEnvs());
 
 describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
   serve(startPostgres);
@@ -45,6 +47,29 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
       { name: 'POST /mail', outcome: 'skipped', reason: expect.stringMatching(/^it calls 127/) },
       { name: 'POST /again', outcome: 'skipped', reason: expect.stringMatching(/would call 127/) },
     ]);
+  });
+
+  test.each(['loop', 'chain', 'interval'])(
+    'never calls an outside service again from a queue in memory: %s',
+    async (worker) => {
+      vi.stubEnv('WORKER', worker);
+      const result = resultOf(await race(folder, await newDatabase(), fixture('queue'), '--json'));
+      expect(result.command.exitCode).toBe(0);
+      expect(result.pairs[0]).toMatchObject({ name: 'POST /order', outcome: 'skipped' });
+      expect(result.pairs[0]!.reason).toMatch(/calls? 127/);
+    },
+  );
+
+  test("is hidden from the suite's timeouts, and from queries without ORDER BY", async () => {
+    const ran = await race(folder, await newDatabase(), fixture('unchanged'), '--json');
+    expect(ran.stderr).not.toContain('not ok');
+    expect(resultOf(ran)).toMatchObject({ verdict: 'ok', command: { exitCode: 0 } });
+  });
+
+  test('says that a program has connected during a race', async () => {
+    const result = resultOf(await race(folder, await newDatabase(), fixture('late'), '--json'));
+    expect(result.problems).toEqual([expect.stringContaining('Another program connected')]);
+    expect(result.verdict).toBe('unknown');
   });
 
   test('is vacuous while another program is connected', async () => {
@@ -89,6 +114,18 @@ test.each([
   const line = commandWith(['sh', ...words], { seconds: 1 }, []);
   expect(line).toContain('***');
   expect(line).not.toContain('hunter2');
+});
+
+test.each([
+  ['npm', 'npm'],
+  ['--grep=a.b', '--grep=a.b'],
+  ['C:\\Program Files\\node.exe', '"C:\\Program Files\\node.exe"'],
+  ['a&b', '"a&b"'],
+  ['say "hi"', '"say ""hi"""'],
+  ['C:\\my tests\\', '"C:\\my tests\\\\"'],
+  ['', '""'],
+])('on Windows, %j stays one word', (word, quoted) => {
+  expect(quotedForCmd(word)).toBe(quoted);
 });
 
 test('a variant that got no time counts, although its route was raced', () => {

@@ -18,7 +18,7 @@ export class MemoryStore implements Store {
   }
 }
 
-/** The bug: a slow read fills the cache after a write has invalidated it, and the old value stays. */
+/** The bug: a slow read fills the cache with the old value, after a write has invalidated it. */
 export class Cache implements Store {
   readonly #entries = new Map<string, number | null>();
   readonly #store: Store;

@@ -1,4 +1,4 @@
-/** A payment that is retried with backoff. `Checkout` can charge twice, and `FixedCheckout` cannot. */
+/** A payment is retried with backoff. `Checkout` can charge twice, and `FixedCheckout` cannot. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 

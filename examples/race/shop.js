@@ -1,4 +1,4 @@
-/** A small shop with two races: it can sell the last item twice, and give one address two accounts. */
+/** A shop with two races: it can sell the last item twice, and give one address two accounts. */
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 

@@ -1,4 +1,4 @@
-/** A Redis lock expires while its holder is slow. The fix writes only if it still holds the lock, in one script. */
+/** A Redis lock expires under a slow holder. The fix checks the lock and writes in one script. */
 import { Redis } from 'ioredis';
 import { type Options, unique } from 'lockstep/concurrent';
 

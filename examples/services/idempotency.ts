@@ -1,4 +1,4 @@
-/** An HTTP service that forgets its idempotency keys in a crash. The fix stores them together with the payments. */
+/** A service forgets its idempotency keys in a crash. The fix stores them with the payments. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';

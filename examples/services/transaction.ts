@@ -1,4 +1,4 @@
-/** A lost update. At READ COMMITTED, a transaction that reads a row and writes it back must lock the row. */
+/** A lost update. At READ COMMITTED, a transaction must lock a row that it reads and writes. */
 import knex, { type Knex } from 'knex';
 import type { Options } from 'lockstep/concurrent';
 

@@ -10,7 +10,10 @@ export interface SearchFigures {
   readonly seconds: number;
 }
 
-/** `[violation] MCClock.cfg TypeOK  12 distinct  40 generated  depth 5  0.10 s`; `violated` may have a remark after it. */
+/**
+ * `[violation] MCClock.cfg TypeOK  12 distinct  40 generated  depth 5  0.10 s`.
+ * `violated` may have a remark after it.
+ */
 export function searchLine(
   config: string,
   violated: string | undefined,

@@ -60,7 +60,7 @@ const element = (name, attributes, parent, text) => {
 };
 const letter = 7.9, high = arrows.length > 0 ? 84 : 46, left = 24 + letter * Math.max(...operations.map((o) => o.process.length));
 const processes = [...new Set(operations.map((o) => o.process))].sort();
-// Columns keep the order of events and leave room for every label; distances in time are not to scale.
+// Columns keep the order of events and leave room for every label. Time is not to scale.
 const column = new Map();
 let at = left;
 const times = [...new Set(operations.flatMap((o) => [o.invoke, o.return]).filter((t) => t !== null))].sort((a, b) => a - b);

@@ -1,6 +1,7 @@
 /**
  * The level of an expression in its context. In isolation a bound name counts as a constant, but here `t` in
- * `LET s == x  t == s + 1 IN t'` is known to depend on a variable, and so has another value in the next state.
+ * `LET s == x t == s + 1 IN t'` is known to depend on a variable, and so has another value in the
+ * next state.
  */
 import type { Expr, Level } from '../semantics/ir.ts';
 import { argumentRank, levelOf, type Rank, type Ranks } from '../semantics/levels.ts';

@@ -55,3 +55,58 @@ jobs:
         with:
           name: verify-${{ matrix.shard }}
           path: out
+
+  fuzz:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@v5
+        with: { node-version: 24, cache: npm }
+      - run: npm ci
+      - uses: actions/cache/restore@v5
+        with:
+          path: out/corpus
+          key: corpus-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: corpus-
+      - run: >-
+          node bin/lockstep.js fuzz raft --seconds 1800 --corpus out/corpus
+          --seed ${{ github.run_number }} --shard ${{ matrix.shard }}/4
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: corpus-${{ matrix.shard }}
+          path: out/corpus
+          overwrite: true
+
+  fuzz-report:
+    needs: fuzz
+    if: always()
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@v5
+        with: { node-version: 24, cache: npm }
+      - run: npm ci
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: corpus-*
+          path: out/corpus
+          merge-multiple: true
+      - uses: actions/cache/save@v5
+        with:
+          path: out/corpus
+          key: corpus-${{ github.run_id }}-${{ github.run_attempt }}
+      - run: node bin/lockstep.js fuzz raft --merge --corpus out/corpus
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: fuzz-failures
+          path: out/failures

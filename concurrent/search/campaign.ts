@@ -8,6 +8,8 @@ export const campaignKey = Symbol.for('lockstep.concurrent.campaign');
 export interface Campaign {
   /** The limit on the steps of all runs together. */
   readonly stepsMax?: number | undefined;
+  /** Asked after each run of the search. */
+  isStopped?(counts: { readonly runs: number; readonly steps: number }): boolean;
   /** Called before each run of the shrinker. */
   mayShrink?(): boolean;
   readonly corpus?: Corpus | undefined;

@@ -11,8 +11,9 @@ import { modelFile } from '../models/located-model.ts';
 import { loadOwnModule, requireFrom } from '../models/own-module.ts';
 import { root } from '../repository.ts';
 import { processorMillis, shrinkingRemarks } from '../verify/failure-output.ts';
+import { saveSeconds } from './campaign.ts';
 import { TestCorpus } from './test-corpus.ts';
-import type { TestJob, TestOutcome } from './test-job.ts';
+import type { TestJob, TestOutcome, TestProgress } from './test-job.ts';
 
 /** Undefined if the word means a model. Throws CommandError if the export is not an object of options. */
 export async function locateTest(word: string): Promise<Test | undefined> {
@@ -62,6 +63,7 @@ function withoutServers(env: Env): Env {
 export async function searchTest(
   word: string,
   { seed, seconds, events, shrinkSeconds, jobs, stored }: TestJob,
+  parent: { isStopped(): boolean; save(progress: TestProgress): void },
 ): Promise<TestOutcome> {
   // The standard output belongs to the report, and not to the logs of the code.
   process.stdout.write = process.stderr.write.bind(process.stderr);
@@ -77,7 +79,25 @@ export async function searchTest(
     createRequire(import.meta.url)('tsx/esm');
   const corpus = stored && new TestCorpus(stored);
   const budget = new ShrinkBudget(shrinkSeconds);
-  const campaign: Campaign = { stepsMax: events, mayShrink: () => budget.mayShrink(), corpus };
+  const kept = () => corpus && { stored: corpus.stored(), repeated: corpus.repeated };
+  // The clocks of this process are virtual during a test.
+  let savedAt = processorMillis();
+  const campaign: Campaign = {
+    stepsMax: events,
+    mayShrink: () => budget.mayShrink(),
+    corpus,
+    isStopped({ runs, steps }) {
+      if (processorMillis() - savedAt > saveSeconds * 1000) {
+        savedAt = processorMillis();
+        parent.save({
+          done: runs,
+          unit: 'runs',
+          outcome: { result: { verdict: 'unknown', runs, steps }, ...kept() },
+        });
+      }
+      return parent.isStopped();
+    },
+  };
   try {
     const entry = await requireFrom(modelFile(word) as string, 'lockstep/concurrent');
     const result = await (entry.checkConcurrent as typeof checkConcurrent)({
@@ -93,7 +113,7 @@ export async function searchTest(
     return {
       result:
         budget.isSpent && result.verdict === 'violation' ? { ...result, story: report } : result,
-      ...(corpus && { stored: corpus.stored(), repeated: corpus.repeated }),
+      ...kept(),
     };
   } catch (error) {
     throw new CommandError(exitCodes.usage, `${word}: ${Object(error).message ?? error}`);

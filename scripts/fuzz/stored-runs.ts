@@ -1,5 +1,6 @@
 /** The files of the corpus of a test of async code, and their division among the processes. */
 import { relative } from 'node:path';
+import type { Result } from '../../concurrent/concurrent.ts';
 import type { Test } from '../../concurrent/options.ts';
 import { allVariations, type Variation } from '../../concurrent/run/events.ts';
 import { fitted, type Recipe } from '../../concurrent/search/recipe.ts';
@@ -58,11 +59,15 @@ const areRecipes = listOf(
 const areStoredRuns = withFields({ searches: isNatural, failed: areRecipes, rare: areRecipes });
 
 /** Many tests are called test.ts, so the files have the whole path. Throws CommandError if the corpus cannot be this test's. */
-export function openStoredRuns(path: string, file: string, test: Test): CorpusFolder<StoredRuns> {
+export function openStoredRuns(
+  path: string,
+  file: string,
+  test: Test,
+): CorpusFolder<StoredRuns, Result> {
   const name = relative('.', file)
     .replaceAll(/\.*[\\/]/g, '_')
     .slice(-100);
-  const folder = openCorpusFolder<StoredRuns>(path, name, {
+  const folder = openCorpusFolder<StoredRuns, Result>(path, name, {
     field: 'runs',
     accepts: areStoredRuns,
   });

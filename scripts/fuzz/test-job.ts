@@ -1,5 +1,6 @@
 /** The work of one process that fuzzes a test of async code, and its outcome, as plain data. */
 import type { Result } from '../../concurrent/concurrent.ts';
+import type { Progress } from '../../harness/conformance/api.ts';
 import type { StoredRuns } from './stored-runs.ts';
 
 export interface TestJob {
@@ -11,6 +12,11 @@ export interface TestJob {
   readonly jobs: number;
   /** This process's share of the corpus. */
   readonly stored: StoredRuns | undefined;
+}
+
+/** What a process reports from time to time. */
+export interface TestProgress extends Progress {
+  readonly outcome: TestOutcome;
 }
 
 export interface TestOutcome {

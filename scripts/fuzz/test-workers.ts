@@ -6,14 +6,15 @@ import { seedOfProcess } from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, count, plural, print, printJson } from '../command/output.ts';
-import { exitCodeOf } from '../command/verdict-codes.ts';
 import { type FailureFlags, shrinkSecondsOf } from '../verify/failure-output.ts';
-import { untilInterrupted } from '../verify/interruption.ts';
 import { partPool } from '../verify/part-pool.ts';
+import { newestCampaign, type Origin, savingRarely, seedOfShard } from './campaign.ts';
+import { endingOf, interruptedRemark, isInterrupted } from './signals.ts';
 import { openStoredRuns, recipesOf, sharesOf } from './stored-runs.ts';
-import type { TestJob, TestOutcome } from './test-job.ts';
+import type { TestJob, TestOutcome, TestProgress } from './test-job.ts';
 
-interface TestFlags extends FailureFlags, Pick<TestJob, 'seed' | 'seconds' | 'events' | 'jobs'> {
+interface TestFlags extends FailureFlags, Pick<TestJob, 'seconds' | 'events' | 'jobs'> {
+  readonly origin: Origin;
   readonly corpus?: string;
 }
 
@@ -27,7 +28,7 @@ const worstFirst: readonly Result['verdict'][] = ['violation', 'unknown', 'ok', 
 
 /** Returns the exit code. */
 export async function fuzzTest(word: string, test: Test, flags: TestFlags): Promise<number> {
-  const { seed, seconds, events, corpus, json } = flags;
+  const { origin, seconds, events, corpus, json } = flags;
   if (test.scenario !== undefined) throw refusal(word, 'scenario');
   if (test.replay !== undefined && corpus !== undefined)
     throw refusal(word, 'replay with --corpus');
@@ -35,32 +36,70 @@ export async function fuzzTest(word: string, test: Test, flags: TestFlags): Prom
   const shrinkSeconds = shrinkSecondsOf(flags);
   const folder = corpus === undefined ? undefined : openStoredRuns(corpus, word, test);
   const shares = sharesOf(folder?.corpora ?? [], jobs);
-  if (!json) print(`seed ${seed}, ${plural(jobs, 'process', 'processes')}`);
-  const outcomes = await search(
-    word,
-    shares.map((share, index) => ({
-      seed: seedOfProcess(share.searches === 0 ? seed : seedOfProcess(seed, share.searches), index),
-      seconds,
-      events: events && Math.ceil(events / jobs),
-      shrinkSeconds,
-      jobs,
-      stored: folder && share,
-    })),
-  );
-  // A process that was ended keeps the share that it was given.
-  const kept = shares.map((share, index) => outcomes.get(index)?.stored ?? share);
-  const ended = [...outcomes.values()];
+  if (!json) print(`seed ${origin.seed}, ${plural(jobs, 'process', 'processes')}`);
+  const seed = seedOfShard(origin.seed, origin.shard);
+  const outcomes = new Map<number, TestOutcome>();
+  // A process that was ended keeps the share that it was given, or last reported.
+  const kept = () => shares.map((share, index) => outcomes.get(index)?.stored ?? share);
+  const soFar = (): Result => merged([...outcomes.values()].map((one) => one.result));
+  const save = (isFinished: boolean): void =>
+    folder?.replace(kept(), { ...origin, isFinished, result: soFar() });
+  const saver = savingRarely(() => save(false));
+  const work = shares.map((share, index) => ({
+    seed: seedOfProcess(share.searches === 0 ? seed : seedOfProcess(seed, share.searches), index),
+    seconds,
+    events: events && Math.ceil(events / jobs),
+    shrinkSeconds,
+    jobs,
+    stored: folder && share,
+  }));
+  const isStopped = await search(word, work, outcomes, saver.request);
+  saver.cancel();
+  save(!isStopped);
   const counts = folder && {
     read: recipesOf(shares).length,
-    repeated: ended.reduce((sum, { repeated = 0 }) => sum + repeated, 0),
-    kept: recipesOf(kept).length,
+    repeated: [...outcomes.values()].reduce((sum, { repeated = 0 }) => sum + repeated, 0),
+    kept: recipesOf(kept()).length,
   };
-  const result = merged(ended.map((one) => one.result));
-  const exitCode = exitCodeOf(result.verdict);
-  folder?.replace(kept);
-  if (json) printJson({ ...result, corpus: counts, seed, jobs, exitCode });
+  const { result, exitCode } = concluded(soFar(), isStopped ? [interruptedRemark] : [], isStopped);
+  if (json) printJson({ ...result, corpus: counts, seed: origin.seed, jobs, exitCode });
   else for (const line of resultLines(result, counts)) print(line);
   return exitCode;
+}
+
+/** `fuzz --merge`. Returns the exit code. */
+export function mergeTest(
+  word: string,
+  test: Test,
+  corpus: string,
+  { json }: FailureFlags,
+): number {
+  const { seed, shards, results, gaps } = newestCampaign(
+    openStoredRuns(corpus, word, test).results(),
+    corpus,
+  );
+  const { result, exitCode } = concluded(merged(results), gaps, false);
+  if (json) printJson({ ...result, seed, shards, exitCode });
+  else
+    for (const line of [
+      `seed ${seed}, ${plural(shards, 'shard')}`,
+      ...resultLines(result, undefined),
+    ])
+      print(line);
+  return exitCode;
+}
+
+/** `gaps`: why the search is incomplete. */
+function concluded(found: Result, gaps: readonly string[], isInterrupted: boolean) {
+  const { verdict, exitCode } = endingOf(found.verdict, {
+    isComplete: gaps.length === 0,
+    isInterrupted,
+  });
+  if (verdict === 'violation' || gaps.length === 0) return { result: found, exitCode };
+  return {
+    result: { ...found, verdict, story: [found.story ?? [], gaps].flat().join('\n') },
+    exitCode,
+  };
 }
 
 function refusal(word: string, what: string): CommandError {
@@ -84,22 +123,28 @@ function resultLines(result: Result, corpus: CorpusCounts | undefined): readonly
   return [...lines, ...(story === undefined ? remarks : ['', story]), bracket(verdict)];
 }
 
-/** The outcomes of the processes that have ended, by their index. */
+/** Keeps the latest outcome of each process in `outcomes`, by its index. True after a signal. */
 async function search(
   protocol: string,
   jobs: readonly TestJob[],
-): Promise<ReadonlyMap<number, TestOutcome>> {
+  outcomes: Map<number, TestOutcome>,
+  onProgress: () => void,
+): Promise<boolean> {
   const pool = partPool(jobs.length);
-  const outcomes = new Map<number, TestOutcome>();
-  const work = new Promise<typeof outcomes>((resolve, reject) => {
+  let isOver = false;
+  let ended = 0;
+  const work = new Promise<void>((resolve, reject) => {
     for (const [index, test] of jobs.entries()) {
       const add = (outcome: TestOutcome): void => {
-        outcomes.set(index, outcome);
-        if (outcomes.size === jobs.length || outcome.result.verdict === 'violation')
-          resolve(new Map(outcomes));
+        if (isOver) return;
+        outcomes.set(index, { ...outcomes.get(index), ...outcome });
+        if (++ended === jobs.length || outcome.result.verdict === 'violation') resolve();
       };
       pool
-        .run({ protocol, part: 'fuzz', options: {}, test }, () => {})
+        .run({ protocol, part: 'fuzz', options: {}, test }, (_, progress) => {
+          outcomes.set(index, (progress as TestProgress).outcome);
+          onProgress();
+        })
         .then(
           (outcome) => add(outcome as TestOutcome),
           // An endless loop in the code ends its process.
@@ -111,15 +156,16 @@ async function search(
     }
   });
   try {
-    return await untilInterrupted(work, () => 'before a verdict');
+    return await isInterrupted(work, () => pool.stop());
   } finally {
+    isOver = true;
     pool.close();
   }
 }
 
 /** One process that has tried everything is enough for `ok`. The accounts are left out, since they are those of one process. */
 function merged(results: readonly Result[]): Result {
-  const [worst] = results.toSorted(
+  const [worst = { verdict: 'unknown', runs: 0, steps: 0 }] = results.toSorted(
     (a, b) => worstFirst.indexOf(a.verdict) - worstFirst.indexOf(b.verdict),
   );
   const { accounts: _, ...report } = worst as Result;

@@ -30,6 +30,8 @@ export interface FuzzJob {
   readonly events?: number | undefined;
   /** The corpora to continue from. */
   readonly corpora?: readonly StoredCorpus[];
+  /** How often the progress includes the round so far. By default it never does. */
+  readonly saveSeconds?: number | undefined;
 }
 
 export interface FuzzOptions extends FuzzJob, ReportOptions, Pick<FuzzerOptions, 'isSample'> {
@@ -44,6 +46,7 @@ export interface FuzzProgress extends Progress {
   readonly counts: FuzzCounts;
   readonly seconds: number;
   readonly states: number;
+  readonly round?: FuzzRound;
 }
 
 /**
@@ -81,6 +84,15 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
     while (Math.max(counts.events, counts.runs) < events && fuzzer.effort < effortMax)
       yield fuzzer.next(mustCatchUp() ? catchingUp : undefined);
   }
+  const roundSoFar = (): FuzzRound => ({
+    counts,
+    accounts: ledger.total(),
+    seconds: now,
+    states: [...states.values()],
+    ...(isRestored && { corpus: fuzzer.corpus() }),
+  });
+  const { saveSeconds = Infinity } = options;
+  let savedAt = 0;
   ledger.auditor = options.audit;
   for (const _ of work()) {
     now = (performance.now() - begun) / 1000;
@@ -88,16 +100,12 @@ export async function fuzz(model: Model, spec: Spec, options: FuzzOptions): Prom
     if (now - pausedAt < pauseSeconds) continue;
     pausedAt = now;
     const progress = { done: counts.runs, unit: 'runs', counts, seconds: now, states: states.size };
-    if ((await mayContinue?.(progress)) === false) break;
+    const isDue = now - savedAt >= saveSeconds;
+    if (isDue) savedAt = now;
+    if ((await mayContinue?.(isDue ? { ...progress, round: roundSoFar() } : progress)) === false)
+      break;
   }
-  const corpus = isRestored ? { corpus: fuzzer.corpus() } : {};
-  const round = {
-    counts,
-    accounts: ledger.total(),
-    seconds: now,
-    states: [...states.values()],
-    ...corpus,
-  };
+  const round = roundSoFar();
   if (fuzzer.failing === undefined) {
     const failure = await options.audit?.checkRestarts();
     return {

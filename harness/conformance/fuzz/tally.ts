@@ -39,10 +39,27 @@ export class FuzzTally {
         Math.min(eventsBefore + event, firstEvent),
       ]);
     }
-    this.#events = Math.max(this.#events, eventsBefore + counts.events);
+    this.#events = Math.max(this.#events, eventsBefore + (round.eventsMax ?? counts.events));
     this.#seconds = Math.max(this.#seconds, begun + seconds);
     if (failure !== undefined && failure.events.length < (this.failure?.events.length ?? Infinity))
       this.failure = failure;
+  }
+
+  /** All rounds as one, which another tally can add. */
+  asRound(): FuzzRound {
+    const { counts, failure } = this;
+    return {
+      counts,
+      accounts: this.#accounts,
+      seconds: this.#seconds,
+      eventsMax: this.#events,
+      states: [...this.states].map(([state, [second, event]]) => [
+        state,
+        Math.round(second * 10) / 10,
+        event,
+      ]),
+      ...(failure && { failure }),
+    };
   }
 
   result(model: Model, seed: number): FuzzResult {
@@ -76,6 +93,8 @@ export interface FuzzRound extends Accounted {
   readonly counts: FuzzCounts;
   /** The time of the search, without shrinking. */
   readonly seconds: number;
+  /** For the rounds of several processes: the most events of one. */
+  readonly eventsMax?: number;
   /** Each abstract state that was reached, with the second and the event at which it first was. */
   readonly states: readonly (readonly [state: Feature, seconds: number, events: number])[];
   /** Absent if the search ended before it had restored the given corpora. */

@@ -43,9 +43,10 @@ import {
 import { interruption } from './tlc/interruption.ts';
 import { downloadFile, findJar, type Jar } from './tlc/jar.ts';
 import { findJava } from './tlc/java.ts';
+import { describeKept } from './tlc/kept-states.ts';
 import type { TlcResult } from './tlc/outcome.ts';
 import { runTlc, type TlcOptions, tlcArguments } from './tlc/run.ts';
-import { type TypedFlag, wordsOf } from './tlc/tlc-flags.ts';
+import { isForJava, type TypedFlag, wordsOf } from './tlc/tlc-flags.ts';
 
 export interface TlcCommandOptions extends DistributedCommandOptions {
   readonly distributed?: boolean;
@@ -82,7 +83,8 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
   const { flags = [] } = options;
   const named = flags.find(({ name }) => name === '-config')?.value ?? options.config;
   const targets = await findTargets(argument, { ...options, config: named });
-  if (options.dryRun !== true) refuseOutputsOfTlc(flags);
+  if (options.dryRun !== true)
+    for (const { spec } of targets) refuseOutputsOfTlc(flags, dirname(spec));
   const modules = librariesOf(options.library);
   const java = findJava(options);
   const jar = await findJar({ jar: options.jar, download: downloadFile });
@@ -115,7 +117,9 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
 
 /** Of TLC's flags, those that its distributed mode has too. Throws CommandError for others. */
 function distributedFlags(flags: readonly TypedFlag[]): Partial<DistributedCommandOptions> {
-  const other = flags.find(({ name }) => !['-config', '-deadlock', '-workers'].includes(name));
+  const other = flags.find(
+    (flag) => !isForJava(flag) && !['-config', '-deadlock', '-workers'].includes(flag.name),
+  );
   if (other !== undefined) {
     throw new CommandError(
       exitCodes.usage,
@@ -141,9 +145,23 @@ async function compareOne(
   const label = shortPath(config);
   const line = progressUnless(options.json, `tlc ${label}`);
   const { signal, done } = interruption();
-  const run = { ...runOf(target, common), onProgress: line.update, signal };
-  const found = await runTlc(run).finally(done);
-  line.clear();
+  const kept: string[] = [];
+  const onKept = (folder: string): void => {
+    const flags = options.flags?.filter(({ name }) => name !== '-recover') ?? [];
+    const words = [shortPath(spec), '--config', label, ...repeatedFlags({ ...options, flags })];
+    kept.push(describeKept(folder, words));
+  };
+  const run = { ...runOf(target, common), onProgress: line.update, onKept, signal };
+  const found = await runTlc(run)
+    .catch((error) => {
+      throw error === signal.reason
+        ? new CommandError(error.exitCode, error.message, kept[0])
+        : error;
+    })
+    .finally(() => {
+      done();
+      line.clear();
+    });
   const input = {
     ...inputOfFiles(spec, config, typed.isDeadlockChecked),
     keepsTranslation: options.keepTranslation,
@@ -154,7 +172,7 @@ async function compareOne(
     found.verdict === 'ok' ? caveats.find((each) => each.verdict)?.verdict : undefined;
   const result =
     verdict === undefined ? found : { ...found, verdict, exitCode: exitCodes[verdict] };
-  const remarks = [...new Set(caveats.map(({ remark }) => remark))];
+  const remarks = [...new Set(caveats.map(({ remark }) => remark)), ...kept];
   return { target, tlc: { ...result, ...withExpectation(result, expected) }, ...compared, remarks };
 }
 
@@ -203,7 +221,15 @@ async function compareWithEngine(
 }
 
 function runOf({ spec, config }: Target, { java, jar, typed, modules }: Common): TlcOptions {
-  return { java, jar: jar.path, spec, config, flags: typed.words, ...modules };
+  return {
+    java,
+    jar: jar.path,
+    spec,
+    config,
+    flags: typed.words,
+    javaFlags: typed.javaWords,
+    ...modules,
+  };
 }
 
 function printComparison(comparison: Comparison, alone: boolean): void {

@@ -63,6 +63,7 @@ export { loadGrammar } from './syntax/grammar.ts';
 export { changesOf, whole } from './trace/changes.ts';
 export { writeTrace, readTrace } from './trace/files.ts';
 export { writeGraph } from './trace/graph.ts';
+export { faultAtEnd } from './trace/printed-states.ts';
 export { judgeTrace } from './trace/judge.ts';
 export { closingStep, type TraceState } from './trace/label.ts';
 export { type OutcomeJson, outcomeJson } from './trace/outcome-json.ts';

@@ -4,7 +4,15 @@
  * accepted silently.
  */
 
-import { behaviour, counterexample, printedValues, stateGraph } from '../command/output-kinds.ts';
+import { join } from 'node:path';
+import {
+  behaviour,
+  counterexample,
+  printedValues,
+  stateGraph,
+  tlcStates,
+  traceSpecification,
+} from '../command/output-kinds.ts';
 import { refuseForeign } from '../command/owned-path.ts';
 import type { CheckpointFlags } from '../engine/long-search.ts';
 import { type FlagName, type Read, type TypedFlag, wordsOf } from '../tlc/tlc-flags.ts';
@@ -99,9 +107,16 @@ export function refuseTlcOutputs({ files = [], userFile, behaviours }: Part): vo
   if (behaviours !== undefined) refuseForeign(`${behaviours}_0_0`, behaviour);
 }
 
-/** The same before TLC itself runs. Only later releases have -dumpTrace, and with other formats. */
-export function refuseOutputsOfTlc(flags: readonly TypedFlag[]): void {
-  for (const flag of flags) if (flag.name !== '-dumpTrace') refuseTlcOutputs(extraOf(flag) ?? {});
+/** The same before TLC itself runs in `folder`, where some flags have paths of their own. */
+export function refuseOutputsOfTlc(flags: readonly TypedFlag[], folder: string): void {
+  const has = (wanted: FlagName): boolean => flags.some(({ name }) => name === wanted);
+  for (const flag of flags) refuseTlcOutputs(extraOf(flag) ?? {});
+  // TLC ignores -cleanup when it recovers.
+  if (has('-cleanup') && !has('-recover'))
+    refuseForeign(join(folder, 'states'), tlcStates, 'remove');
+  if (has('-generateSpecTE'))
+    for (const name of ['SpecTE.tla', 'SpecTE.cfg'])
+      refuseForeign(join(folder, name), traceSpecification);
 }
 
 /** Converts TLC's flags to arguments of `check`, and to extras where no option exists. */

@@ -2,7 +2,7 @@
  * How the file of each output flag is recognised, so that a command replaces its earlier output and
  * nothing else. The patterns also match what every released version wrote.
  */
-import { type Evidence, fileStarting } from './evidence.ts';
+import { type Evidence, fileStarting, folderOf } from './evidence.ts';
 
 export const violationPage = fileStarting(
   'a page that `judge --html` wrote',
@@ -44,6 +44,24 @@ export const stateGraph = fileStarting('a state graph that `check` wrote', (text
 export const behaviour = fileStarting(
   'a behaviour that `check -simulate` wrote',
   /^-+ MODULE .* -+\s+STATE_1 ==/,
+);
+
+/** The module starts with TLC's messages, and the configuration names the generated actions. */
+export const traceSpecification = fileStarting(
+  'a file that TLC wrote for -generateSpecTE',
+  /^@!@!@STARTMSG |\bINIT\s+_SpecTEInit\b/,
+);
+
+/** The folder of one run of TLC is named after the time of its start. */
+export const tlcRunName = /^\d\d(-\d\d){5}(\.\d+)?$/;
+
+/** TLC's files have no header, so only their names can tell. */
+const tlcFile: Evidence = { what: 'a file of TLC', holds: () => true };
+const tlcFileName = /\.(st|fp|chkpt|tmp)$|^((nodes|ptrs)_)?\d+$/;
+const tlcRun = folderOf('a run of TLC', (name) => (tlcFileName.test(name) ? tlcFile : undefined));
+
+export const tlcStates = folderOf('a folder with only the states of TLC', (name) =>
+  tlcRunName.test(name) ? tlcRun : undefined,
 );
 
 /** The file of -userFile has no header, so its text must consist of TLA+ values. */

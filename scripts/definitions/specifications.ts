@@ -52,7 +52,7 @@ export function addModelChecking(program: Command, { extras, flags = [] }: TlcWo
     .option('--workers <n>', 'with --distributed: number of local workers (default: 2)', natural)
     .option(
       '--host <address>',
-      'with --distributed: the address at which workers reach the server',
+      'with --distributed: the address on which the server listens',
       '127.0.0.1',
     )
     .option('--port <n>', 'with --distributed: the port of the server (default: 10997)', natural)

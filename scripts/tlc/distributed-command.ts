@@ -12,23 +12,26 @@ import {
   type Expected,
   isAsExpected,
 } from '../../harness/conformance/api.ts';
-import { check, type Specification } from '../../harness/tla/api.ts';
+import { check, loadSpec, type Specification } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, command, count, duration, plain, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
 import { exitCodeOfCheck, reported, verdictOf } from '../command/verdict-codes.ts';
-import { type EngineRun, engineHost, loadFile } from '../engine/engine.ts';
+import { type EngineRun, engineHost, filesOfInput, loadFile } from '../engine/engine.ts';
 import type { Target } from '../engine/target.ts';
 import { readSpecText, shortPath } from '../repository.ts';
 import {
+  configCopy,
   type DistributedOptions,
   defaultPort,
   runDistributed,
   serverArguments,
   workerArguments,
 } from './distributed.ts';
+import { withCause } from './distributed-outcome.ts';
 import { interruption } from './interruption.ts';
 import type { Jar } from './jar.ts';
+import { hasCompiler } from './java.ts';
 
 export interface DistributedCommandOptions {
   readonly workers?: number;
@@ -46,6 +49,7 @@ interface Tools {
   readonly repeated: readonly string[];
   readonly java: string;
   readonly jar: Jar;
+  readonly typed: { readonly javaWords: readonly string[] };
   readonly modules: { readonly libraries: readonly string[]; readonly jars: readonly string[] };
 }
 
@@ -75,26 +79,42 @@ export async function distributed(
 /** Undefined with --dry-run. */
 async function runOne(
   target: Target,
-  { java, jar, modules }: Tools,
+  { java, jar, modules, typed }: Tools,
   options: DistributedCommandOptions,
 ): Promise<CheckResult | undefined> {
   const { spec, config } = target;
   const text = readSpecText(config);
-  const loaded = await loadFile({
+  const input = {
     specPath: spec,
     config: { text, file: shortPath(config) },
     folders: [dirname(config), dirname(spec), ...modules.libraries],
     keepsTranslation: options.keepTranslation,
-  });
+  };
+  const loaded = await loadFile(input);
   const refused = 'diagnostics' in loaded ? loaded : refusal(loaded);
   if (refused !== undefined) return checkResult(refused, basename(config), basename(spec, '.tla'));
   const { host, port = defaultPort, workers = 2 } = options;
   const checks = options.deadlock !== false && ('diagnostics' in loaded || loaded.checkDeadlock);
   const flags = checks ? [] : ['-deadlock'];
-  const run = { java, jar: jar.path, spec, config, host, port, workers, flags, ...modules };
+  const isUnbound = !hasCompiler(java);
+  if (isUnbound) process.stderr.write(`warning: ${unboundWarning}\n`);
+  const words = { flags, javaFlags: typed.javaWords };
+  const run = {
+    java,
+    jar: jar.path,
+    spec,
+    config,
+    host,
+    port,
+    workers,
+    isUnbound,
+    ...words,
+    ...modules,
+  };
   if (options.dryRun === true) {
-    const words = serverArguments(run, '/tmp/lockstep-tlc');
-    print(`(${command('cd', dirname(spec))} && ${command(java, ...words)})`);
+    const folder = '/tmp/lockstep-tlc';
+    print(`${command('mkdir', '-p', folder)} && ${command('cp', config, configCopy(folder))}`);
+    print(`(${command('cd', dirname(spec))} && ${command(java, ...serverArguments(run, folder))})`);
     print(elsewhere(run));
     return undefined;
   }
@@ -103,8 +123,12 @@ async function runOne(
   const { signal, done } = interruption();
   const result = await runDistributed({ ...run, onProgress: line.update, signal }).finally(done);
   line.clear();
-  return result;
+  if (result.verdict !== 'violation') return result;
+  return withCause(result, loadSpec(filesOfInput(input, [])), checks);
 }
+
+const unboundWarning =
+  'TLC listens on all interfaces, without authentication. Listening only on --host needs a JDK, and this Java has no compiler.';
 
 /**
  * A result for a false assumption, a stale translation, or a property that TLC would skip. Undefined if TLC can run.
@@ -155,7 +179,7 @@ function report(result: CheckResult): void {
 
 function elsewhere(run: Pick<DistributedOptions, 'port' | 'host'>): string {
   const words = workerArguments(
-    { ...run, jar: 'tla2tools.jar' },
+    { ...run, jar: 'tla2tools.jar', isUnbound: true },
     { address: '<its address>', threads: '<cores>' },
   );
   return ['java', ...words].join(' ');

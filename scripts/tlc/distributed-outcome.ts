@@ -1,8 +1,10 @@
 /**
  * Interprets a run of TLC's distributed mode. The server exits with 0 whatever it found, and prints
  * only a behaviour for a violated invariant, a deadlock or an evaluation error alike. So only the
- * success message gives `ok`, and the cause of a behaviour is left open.
+ * success message gives `ok`, and the engine looks for the cause of a behaviour.
  */
+import type { CheckResult } from '../../harness/conformance/api.ts';
+import { faultAtEnd, type LoadedSpec } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { codes } from './messages.ts';
 import { outcomeOf, type TlcResult, type TlcRun } from './outcome.ts';
@@ -30,6 +32,27 @@ export function distributedOutcome(run: TlcRun): TlcResult {
   // The server was killed, so the workers' last output is the only explanation.
   if (exitCode === null) return { ...found, error: lines.slice(-20).join('\n').trim() };
   return found;
+}
+
+const faultCodes = {
+  invariant: exitCodes.safety,
+  actionProperty: exitCodes.liveness,
+  deadlock: exitCodes.deadlock,
+};
+
+/** The result with the cause of its behaviour, if the engine finds one in the last states. */
+export function withCause<Result extends CheckResult>(
+  result: Result,
+  spec: LoadedSpec,
+  checksDeadlock: boolean,
+): Result {
+  if (result.error !== unnamed) return result;
+  const texts = result.story?.split(/^\d+: .*$/m).slice(1) ?? [];
+  const fault = faultAtEnd(spec, texts);
+  if (fault === undefined || (fault.kind === 'deadlock' && !checksDeadlock)) return result;
+  const what = fault.kind === 'deadlock' ? 'Deadlock reached' : `${fault.name} is violated`;
+  const error = `${what}, as the engine found from TLC's last states. The trace may start in the middle of the behaviour.`;
+  return { ...result, exitCode: faultCodes[fault.kind], violated: fault.name, error };
 }
 
 const initialViolation = /^Error: (?:Invariant|Property) (.+?) is violated/;

@@ -7,8 +7,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { readBytes } from '../../harness/files.ts';
 import { temporary, temporaryFolder } from '../command/evidence.ts';
-import { removeOwned } from '../command/owned-path.ts';
+import { removeOwned, writeOwned } from '../command/owned-path.ts';
+import { root } from '../repository.ts';
 import { distributedOutcome } from './distributed-outcome.ts';
 import { refuseFailedStart } from './java.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
@@ -21,6 +23,8 @@ export interface DistributedOptions extends TlcOptions {
   readonly port: number;
   /** How many workers to start on this machine. */
   readonly workers: number;
+  /** Listen on all interfaces, because this Java cannot run bin/BoundToHost.java. */
+  readonly isUnbound?: boolean;
 }
 
 /** TLC's default port. */
@@ -30,30 +34,46 @@ const server = 'tlc2.tool.distributed.TLCServer';
 const worker = 'tlc2.tool.distributed.TLCWorker';
 const reportMilliseconds = 5000;
 
+/**
+ * Workers ask the server for the configuration by its name alone, and the server looks for it as for
+ * a module. So it gets a copy on its library path, under a name that no other file has.
+ */
+export function configCopy(folder: string): string {
+  return join(folder, `${basename(folder)}.cfg`);
+}
+
+function mainArguments(main: string, isUnbound = false): readonly string[] {
+  return isUnbound ? [main] : [`-Dlockstep.main=${main}`, join(root, 'bin', 'BoundToHost.java')];
+}
+
 /** The arguments of `java` for the server, which keeps its files in `folder`. */
 export function serverArguments(options: DistributedOptions, folder: string): readonly string[] {
-  const { host, port, config, spec, flags = [] } = options;
+  const { host, port, spec, flags = [], libraries = [] } = options;
   return [
-    ...jvmArguments(options, folder),
+    ...jvmArguments({ ...options, libraries: [...libraries, folder] }, folder),
     `-Djava.rmi.server.hostname=${host}`,
     `-D${server}.port=${port}`,
     `-D${server}.report=${reportMilliseconds}`,
     '-cp',
     classPath(options),
-    server,
+    ...mainArguments(server, options.isUnbound),
     '-tool',
     '-metadir',
     join(folder, 'states'),
     ...flags,
     '-config',
-    config,
+    configCopy(folder),
     basename(spec),
   ];
 }
 
 /** The arguments of `java` for a worker; it gets the specification from the server. */
 export function workerArguments(
-  { port, host, ...files }: Pick<DistributedOptions, 'port' | 'jar' | 'jars' | 'host'>,
+  {
+    port,
+    host,
+    ...files
+  }: Pick<DistributedOptions, 'port' | 'jar' | 'jars' | 'host' | 'isUnbound'>,
   { address, threads }: { readonly address: string; readonly threads: number | string },
 ): readonly string[] {
   return [
@@ -63,7 +83,7 @@ export function workerArguments(
     `-D${worker}.threadCount=${threads}`,
     '-cp',
     classPath(files),
-    worker,
+    ...mainArguments(worker, files.isUnbound),
     host,
   ];
 }
@@ -73,6 +93,7 @@ export async function runDistributed(options: DistributedOptions): Promise<TlcRe
   const start = performance.now();
   const run = new DistributedRun(options, folder);
   try {
+    writeOwned(configCopy(folder), readBytes(options.config, options.config), temporary);
     const exitCode = await run.end();
     if (run.messages.length === 0) refuseFailedStart(run.lines.join('\n'), options.jar);
     return distributedOutcome({

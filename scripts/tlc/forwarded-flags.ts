@@ -9,10 +9,12 @@ import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { shortPath } from '../repository.ts';
 import { type Jar, release } from './jar.ts';
-import { isLater, namesFile, type TypedFlag, wordsOf } from './tlc-flags.ts';
+import { isForJava, isLater, namesFile, type TypedFlag, wordsOf } from './tlc-flags.ts';
 
 export interface ForwardedFlags {
   readonly words: readonly string[];
+  /** The sizes of heap and stack. */
+  readonly javaWords: readonly string[];
   /** The file of -config. */
   readonly config?: string;
   readonly isDeadlockChecked: boolean;
@@ -62,7 +64,10 @@ export function forwardedFlags(flags: readonly TypedFlag[], jar: Jar): Forwarded
   const workers = taken.find(({ name }) => name === '-workers')?.value ?? '1';
   const other = taken.find(({ name }) => incomparable.includes(name))?.name;
   return {
-    words: taken.filter(({ name }) => name !== '-config').flatMap(withWholePath),
+    words: taken
+      .filter((flag) => flag.name !== '-config' && !isForJava(flag))
+      .flatMap(withWholePath),
+    javaWords: taken.filter(isForJava).flatMap(wordsOf),
     ...(config === undefined ? {} : { config }),
     isDeadlockChecked: !taken.some(({ name }) => name === '-deadlock'),
     workers: workers.toLowerCase() === 'auto' ? Number.POSITIVE_INFINITY : Number(workers),

@@ -201,7 +201,7 @@ function errorText({ messages, lines, exitCode }: TlcRun): string {
   // The message has a stack trace of a thousand lines.
   if (exhausted !== undefined) {
     const [name] = exhaustion.exec(exhausted.text)!;
-    return `TLC failed with a ${name}: raise -Xss or -Xmx in JAVA_TOOL_OPTIONS, or look for endless recursion`;
+    return `TLC failed with a ${name}: raise -Xss or -Xmx, as in -Xss64m, or look for endless recursion`;
   }
   const inner = messages.filter(({ code }) => code >= 5001 && code <= 5006);
   const texts = [...inner, ...errors.filter(({ code }) => !frames.includes(code))];

@@ -1,7 +1,7 @@
 /**
  * Runs the official TLC on one specification and configuration. It uses one worker, so that the
  * first violation is deterministic. Each run has a temporary folder for TLC's states and SANY's
- * modules.
+ * modules. TLC's states are kept if it does not finish.
  */
 
 import { spawn } from 'node:child_process';
@@ -13,6 +13,7 @@ import { temporary, temporaryFolder } from '../command/evidence.ts';
 import { removeOwned } from '../command/owned-path.ts';
 import { library } from '../repository.ts';
 import { refuseFailedStart } from './java.ts';
+import { hasCheckpoint, hasEnded, namesIn, statesFolder } from './kept-states.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
 import { countsIn, outcomeOf, queueIn, type TlcResult } from './outcome.ts';
 
@@ -32,6 +33,10 @@ export interface TlcOptions {
   readonly jars?: readonly string[];
   /** Words for TLC's command line, such as `-deadlock`. */
   readonly flags?: readonly string[];
+  /** Words for Java's command line, such as `-Xmx8g`. */
+  readonly javaFlags?: readonly string[];
+  /** Called with the folder of TLC's states if it did not finish. Without this, they are removed. */
+  readonly onKept?: (folder: string) => void;
   readonly onProgress?: OnProgress;
   /** Ends TLC, and with it the run. */
   readonly signal?: AbortSignal;
@@ -49,6 +54,9 @@ export function tlcArguments(options: TlcOptions, folder: string): readonly stri
     '1',
     '-metadir',
     join(folder, 'states'),
+    // TLC would draw the polynomial of its fingerprints, and a checkpoint does not record it.
+    '-fp',
+    '0',
     ...(options.flags ?? []),
     '-config',
     options.config,
@@ -63,7 +71,7 @@ export function classPath({ jar, jars = [] }: Pick<TlcOptions, 'jar' | 'jars'>):
 
 /** The JVM flags for any program in the jar. */
 export function jvmArguments(
-  options: Pick<TlcOptions, 'spec' | 'small' | 'libraries'>,
+  options: Pick<TlcOptions, 'spec' | 'small' | 'libraries' | 'javaFlags'>,
   folder: string,
 ): readonly string[] {
   return [
@@ -76,6 +84,7 @@ export function jvmArguments(
     '-Duser.language=en',
     '-Duser.country=US',
     ...librariesOf(options),
+    ...(options.javaFlags ?? []),
   ];
 }
 
@@ -101,8 +110,22 @@ export async function runTlc(options: TlcOptions): Promise<TlcResult> {
     },
     onLine: (line) => lines.push(line),
   });
+  const given = (flag: string): string | undefined =>
+    options.flags?.findLast((_, i, words) => words[i - 1] === flag);
+  const metadir = given('-metadir') ?? join(folder, 'states');
+  const earlier = namesIn(metadir);
+  let keepsFolder = false;
   try {
     const exitCode = await runJava(options, folder, reader.push);
+    const isAborted = options.signal?.aborted === true;
+    if (options.onKept !== undefined && (isAborted || !hasEnded(exitCode, messages))) {
+      const states = given('-recover') ?? statesFolder(metadir, earlier);
+      if (states !== undefined && (isAborted || hasCheckpoint(states))) {
+        keepsFolder = states.startsWith(folder);
+        options.onKept(states);
+      }
+    }
+    options.signal?.throwIfAborted();
     reader.end();
     if (messages.length === 0) refuseFailedStart(lines.join('\n'), options.jar);
     return outcomeOf({
@@ -114,7 +137,7 @@ export async function runTlc(options: TlcOptions): Promise<TlcResult> {
       seconds: (performance.now() - start) / 1000,
     });
   } finally {
-    removeOwned(folder, temporary);
+    if (!keepsFolder) removeOwned(folder, temporary);
   }
 }
 
@@ -135,8 +158,10 @@ function runJava(
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       errorOutput += text;
     });
-    // Node reports an abort with its own error. The signal's reason is the caller's error.
-    child.on('error', (error) => reject(options.signal?.aborted ? options.signal.reason : error));
+    // After an abort, TLC's files are complete only when it has exited.
+    child.on('error', (error) => {
+      if (options.signal?.aborted !== true) reject(error);
+    });
     child.on('close', (exitCode) => {
       if (errorOutput !== '') onOutput(`\n${errorOutput}\n`);
       resolve(exitCode);

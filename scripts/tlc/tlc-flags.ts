@@ -7,7 +7,7 @@ import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 
 /** The type of a flag's argument. */
-type Kind = 'number' | 'workers' | 'share' | 'word' | 'file' | 'formula' | 'codes';
+type Kind = 'size' | 'number' | 'workers' | 'share' | 'word' | 'file' | 'formula' | 'codes';
 
 interface Flag {
   readonly takes?: Kind;
@@ -67,7 +67,12 @@ const table = {
   '-teSpecOutDir': { takes: 'file' },
 } as const satisfies Readonly<Record<string, Flag>>;
 
-export type FlagName = keyof typeof table;
+/** The sizes of Java's heap and stack. The size is part of the word, as in `-Xmx8g`. */
+const javaFlag = /^(-Xmx|-Xms|-Xss)(.*)$/;
+
+export type FlagName = keyof typeof table | '-Xmx' | '-Xms' | '-Xss';
+
+export const isForJava = ({ name }: TypedFlag): boolean => javaFlag.test(name);
 
 /** A parsed flag, under TLC's spelling of its name. */
 export interface TypedFlag {
@@ -83,11 +88,12 @@ const later = Object.keys(table).slice(Object.keys(table).indexOf('-debugger'));
 export const isLater = ({ name }: TypedFlag): boolean => later.includes(name);
 
 const names = new Map(
-  (Object.keys(table) as FlagName[]).map((name) => [name.toLowerCase(), name] as const),
+  (Object.keys(table) as (keyof typeof table)[]).map((name) => [name.toLowerCase(), name] as const),
 );
 
 const shapes: Readonly<Record<Kind, { readonly of: RegExp; readonly words: string }>> = {
   number: { of: /^-?\d+$/, words: 'a whole number' },
+  size: { of: /^\d+[kmgt]?$/i, words: 'a size without a space, such as 512m or 8g' },
   workers: { of: /^(\d+|auto)$/i, words: "a whole number, or 'auto'" },
   share: { of: /^\d*\.?\d+$/, words: 'a number' },
   word: { of: /./, words: 'a word' },
@@ -110,6 +116,12 @@ export function readTlcFlags(typed: readonly string[]): Read {
   const flags: TypedFlag[] = [];
   for (let i = 0; i < typed.length; i++) {
     const word = typed[i] as string;
+    const [, sized, size = ''] = javaFlag.exec(word) ?? [];
+    if (sized !== undefined) {
+      refuseUnfit(sized as FlagName, 'size', size, false);
+      flags.push({ name: sized as FlagName, value: size });
+      continue;
+    }
     const name = names.get(word.toLowerCase());
     if (name === undefined) {
       words.push(word);
@@ -150,11 +162,11 @@ function refuseUnfit(name: FlagName, kind: Kind, value: string | undefined, afte
 
 /** The flag as command-line arguments. */
 export function wordsOf({ name, format, value }: TypedFlag): readonly string[] {
+  if (isForJava({ name })) return [name + value];
   return [name, format, value].filter((word) => word !== undefined);
 }
 
 /** Does the flag name a file or folder? */
 export function namesFile({ name }: TypedFlag): boolean {
-  const { takes }: Flag = table[name];
-  return takes === 'file';
+  return (table as Readonly<Record<string, Flag>>)[name]?.takes === 'file';
 }

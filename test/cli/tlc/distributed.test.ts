@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -15,6 +15,7 @@ beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'lockstep-distributed-'));
   writeFileSync(join(folder, 'Walk.tla'), walk);
   writeFileSync(join(folder, 'fake.jar'), 'not a jar');
+  mkdirSync(join(folder, 'configs'));
   for (const [name, text] of Object.entries(configs)) writeFileSync(join(folder, name), text);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -31,6 +32,7 @@ Spec == Init /\\ [][Next]_<<x, y>> /\\ WF_<<x, y>>(Next)
 Near == x + y < 12
 Started == x + y > 0
 Grows == [][x' >= x]_x
+Shrinks == [][x' <= x]_x
 Ends == <>(x = 9)
 ====
 `;
@@ -41,6 +43,8 @@ const configs = {
   'Started.cfg': `${base}INVARIANT Started\n`,
   'Stuck.cfg': base.replace('FALSE', 'TRUE'),
   'Ends.cfg': `${base}PROPERTY Ends\n`,
+  'configs/Walk.cfg': `${base}INVARIANT Near\n`,
+  'Shrinks.cfg': `${base}PROPERTY Shrinks\n`,
   'Even.cfg': base.replace('1', '2'),
 };
 
@@ -128,6 +132,19 @@ describe('with a fake Java', () => {
     expect(stdout).not.toContain('[ok]');
   });
 
+  test.each([
+    ['Near.cfg', 5, 12, 'Near'],
+    ['Shrinks.cfg', 5, 13, 'Shrinks'],
+    ['Stuck.cfg', 8, 11, 'Deadlock'],
+    ['Stuck.cfg', 5, 255, undefined],
+  ])('the engine names what %s violates after x = %d', async (config, x, exitCode, violated) => {
+    const state = (n: number) => said(2217, `${n}: <Next>\n/\\ x = ${x + n - 1}\n/\\ y = 9`);
+    const server = `${ready} ${said(2121, 'The behavior')} ${state(1)} ${state(2)} exit 0`;
+    const { stdout } = await distributed(config, fakeJava(server, goodbye), '--json');
+    const [result] = JSON.parse(stdout).results;
+    expect([result.exitCode, result.violated]).toEqual([exitCode, violated]);
+  });
+
   test('CHECK_DEADLOCK, which TLC would not read here, is a flag', async () => {
     const words = async (config: string) => (await distributed(config, 'true', '--dry-run')).stdout;
     expect(await words('Walk.cfg')).toContain(' -deadlock ');
@@ -148,7 +165,8 @@ describe.skipIf(found === undefined)('the official TLC, distributed over two wor
   // Most of the time TLC waits for workers.
   test.concurrent.each([
     ['Walk.cfg', 'ok', 0, undefined],
-    ['Near.cfg', 'violation', 255, undefined],
+    // Another file of the same name is beside the module.
+    ['configs/Walk.cfg', 'violation', 255, undefined],
     ['Started.cfg', 'violation', 12, 'Started'],
   ] as const)('%s is %s', async (config, verdict, exitCode, violated) => {
     const before = readdirSync(folder);
@@ -167,7 +185,7 @@ describe.skipIf(found === undefined)('the official TLC, distributed over two wor
     expect(result).toMatchObject({ verdict, exitCode });
     expect(result.violated).toBe(violated);
     if (verdict === 'ok') expect(result.distinct).toBe(100);
-    if (config === 'Near.cfg') expect(result.story).toMatch(/x = \d+\n.*y = \d+/);
+    if (config === 'configs/Walk.cfg') expect(result.story).toMatch(/x = \d+\n.*y = \d+/);
     expect(readdirSync(folder)).toEqual(before);
   });
 });

@@ -15,6 +15,7 @@ import { findJar } from '../../tlc/jar.ts';
 import { findJava } from '../../tlc/java.ts';
 import { benchConcurrent } from './concurrent.ts';
 import { type ConsistencyRow, consistencyCases, measureConsistency } from './consistency.ts';
+import { benchDisk, diskCases } from './disk.ts';
 import { benchFuzz } from './fuzz/fuzz.ts';
 import { growthRatioMax, growthStores, measureGrowth, smallKeys } from './growth.ts';
 import { exerciseLargeStore } from './large-store.ts';
@@ -308,6 +309,10 @@ async function benchSoak(selected: (name: string) => boolean): Promise<void> {
 /** Each suite receives a predicate for the requested names. */
 const suites: Readonly<Record<string, (selected: (name: string) => boolean) => Promise<void>>> = {
   tla: benchTla,
+  disk: async (selected) => {
+    for (const one of diskCases.filter(({ name }) => selected(name)))
+      if (!(await benchDisk(one, await tlc()))) process.exitCode = 4;
+  },
   consistency: benchConsistency,
   reading: async (selected) => {
     if (selected('reading')) await benchReading(options.runs, options.porcupine);

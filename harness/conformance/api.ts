@@ -49,7 +49,7 @@ export {
 export type { Variation } from './model/settings.ts';
 export { lacksClock, startClock } from './model/timed/clock-scope.ts';
 export { tlaObject } from './model/tla-object.ts';
-export { redirectWarnings, InvalidModelError, warnOnce } from '../invalid-model.ts';
+export { redirectWarnings, InvalidModelError } from '../invalid-model.ts';
 export type { MutantCheckpoint } from './mutants/automatic/automatic.ts';
 export { scoreOf } from './mutants/automatic/score.ts';
 export { combineAutomatic } from './mutants/automatic/verdict.ts';

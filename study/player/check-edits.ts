@@ -10,8 +10,9 @@ import {
 import type { Failure, ReplayResult } from '../../harness/conformance/result/result.ts';
 import { roundsMax } from '../../harness/conformance/run/rounds.ts';
 import { variationOf } from '../../harness/conformance/run/variation.ts';
-import { type CheckOutcome, check } from '../../harness/tla/check.ts';
+import { check } from '../../harness/tla/check.ts';
 import type { DisabledAction } from '../../harness/tla/explore/deadlock.ts';
+import type { CheckOutcome } from '../../harness/tla/outcomes.ts';
 import { counterexampleOf } from './counterexample.ts';
 import type { CodeChange, Script } from './data.ts';
 import { definitionOf } from './definitions.ts';

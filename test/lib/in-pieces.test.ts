@@ -7,6 +7,7 @@ import { applyAll, applyDetailed } from '../../harness/simulation/apply.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
 import type { World } from '../../harness/simulation/world.ts';
+import { cancelTimer, setTimer } from '../../impl/lib/effects.ts';
 import { inPieces } from '../../impl/lib/pieces/in-pieces.ts';
 import { join, split } from '../../impl/lib/pieces/pieces.ts';
 import type { Effect, Envelope, Program, Protocol } from '../../impl/protocol.ts';
@@ -24,6 +25,7 @@ const program: Program<{ readonly got: readonly unknown[] }, Note> = {
   start: (_self, records) => ({ state: { got: records }, effects: [] }),
   receive: ({ got }, { text }) => ({ state: { got: [...got, text] }, effects: [] }),
   input: (state, effect) => ({ state, effects: [effect as Effect<Note>] }),
+  timeout: ({ got }, timer) => ({ state: { got: [...got, timer] }, effects: [] }),
   compacted: (_self, records) => records.slice(-2),
 };
 const protocol = inPieces<Protocol>({
@@ -119,13 +121,41 @@ describe('a large message', () => {
     expect(names(deliver(play(lost, send('later'))), 'b')).toEqual(['later']);
   });
 
-  test('times out if a piece is lost, and can be sent again', () => {
-    const begun = deliver(play(first, send(x)), 2);
-    const drop: Event = { type: 'drop', message: begun.network.inFlight[0] as Envelope };
-    const timeout: Event = { type: 'timer', node: 'a', timer: 'piece transfer to b' };
-    expect(names(deliver(play(begun, drop, timeout, send(x))), 'b')).toEqual(['X']);
+  const timeout: Event = { type: 'timer', node: 'a', timer: 'piece transfer to b' };
+  const lose = (world: World): World =>
+    play(world, { type: 'drop', message: world.network.inFlight[0] as Envelope });
+
+  test.each([0, 1, 2, 3])('arrives with those behind it if packet %i is lost', (count) => {
+    const stalled = lose(deliver(play(first, send(x), send('behind')), count));
+    expect(stalled.nodes.get('a')?.timers.get(timeout.timer)).toBeLessThanOrEqual(10);
+    expect(names(deliver(play(stalled, timeout)), 'b')).toEqual(['X', 'behind']);
+  });
+
+  test('is not copied on a slow link', () => {
+    const { inFlight } = play(first, send(x), timeout, timeout).network;
+    expect(inFlight.filter((one) => JSON.stringify(one).length > 1000)).toHaveLength(1);
+  });
+
+  test('is given up if the receiver stays silent, and can be sent again', () => {
+    let world = lose(deliver(play(first, send(x)), 2));
+    for (let probes = 0; probes < 50; probes++) world = lose(play(world, timeout));
+    world = play(world, timeout);
+    expect(world.nodes.get('a')?.timers.size).toBe(0);
+    expect(names(deliver(play(world, send(x))), 'b')).toEqual(['X']);
   });
 });
+
+test.each(['piece transfer to b', 'piece transfer escapes piece transfer to b', 'other'])(
+  'a program gets its timer "%s", and can cancel it',
+  (timer) => {
+    const set = play(first, { type: 'input', node: 'a', input: setTimer(timer, 1) });
+    const [name = ''] = set.nodes.get('a')?.timers.keys() ?? [];
+    const fired = play(set, { type: 'timer', node: 'a', timer: name });
+    expect(fired.nodes.get('a')?.state).toEqual({ got: [timer] });
+    const cancelled = play(set, { type: 'input', node: 'a', input: cancelTimer(timer) });
+    expect(cancelled.nodes.get('a')?.timers.size).toBe(0);
+  },
+);
 
 describe('the pieces of a record', () => {
   const keeper = inPieces<Protocol>({

@@ -8,14 +8,14 @@
 
 import type { Effect, Program, Protocol, Step } from '../../protocol.ts';
 import {
-  abandon,
   isTransferMessage,
+  probe,
   receiveTransfer,
   sendInOrder,
   type Transfers,
-  transferTimerOf,
 } from './piece-transfer.ts';
 import { exceedsPiece, isTooLarge, join, type Piece, split } from './pieces.ts';
+import { escaped, needsEscape, transferTimerOf, unescaped } from './timer-names.ts';
 
 export function inPieces<P extends Protocol>(protocol: P): P {
   const programs = new Map(protocol.nodes.map((node) => [node, wrapped(protocol.program(node))]));
@@ -47,9 +47,11 @@ function wrapped(program: Program<State>): Program<State> {
     },
     timeout(state, timer, now) {
       const dest = transferTimerOf(timer);
-      if (dest === undefined) return step(state, (own) => program.timeout?.(own, timer, now));
+      if (dest === undefined)
+        return step(state, (own) => program.timeout?.(own, unescaped(timer), now));
       const { own, transfers } = partsOf(state);
-      return { state: stateOf(own, abandon(transfers, dest)), effects: [] };
+      const probed = probe(transfers, dest);
+      return { state: stateOf(own, probed.transfers), effects: probed.effects };
     },
   };
   if (program.call)
@@ -86,12 +88,13 @@ function stateOf(own: State, transfers: Transfers): State {
 }
 
 function afterStep(answer: Step<State>, before: Transfers): Step<State> {
-  if (before === noTransfers && !isTooLarge(answer.effects)) return answer;
+  if (before === noTransfers && !isTooLarge(answer.effects) && !answer.effects.some(needsEscape))
+    return answer;
   let transfers = before;
   const effects = answer.effects.flatMap((effect): readonly Effect[] => {
     if (effect.kind === 'persist')
       return splitRecord(effect.record).map((record) => ({ kind: 'persist', record }));
-    if (effect.kind !== 'send') return [effect];
+    if (effect.kind !== 'send') return [escaped(effect)];
     const sent = sendInOrder(transfers, effect.message);
     transfers = sent.transfers;
     return sent.effects;

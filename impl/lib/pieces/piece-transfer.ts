@@ -1,14 +1,17 @@
 /**
  * Messages that are larger than a frame, for in-pieces.ts. The sender has one piece under way and waits for its acknowledgement
  * (stop-and-wait), so a message of any size fits through the runtime's bounded queue. Later messages to the same node wait
- * behind it, which keeps a link in order. A transfer that stalls is lost with all that waits behind it, as when a connection
- * breaks; retransmission is the protocol's job.
+ * behind it, which keeps a link in order. While an acknowledgement is overdue, the sender probes
+ * the receiver, and repeats the piece only if the answer shows that it is missing. So a narrow link
+ * does not fill with copies. If the receiver stays silent or no longer knows the transfer, all that
+ * waits behind it is lost, as when a connection breaks.
  */
 
 import type { Effect, Envelope, NodeId } from '../../protocol.ts';
 import { checksumOf, isTooLarge, join, type Piece, split } from './pieces.ts';
+import { transferTimer } from './timer-names.ts';
 
-/** `id` is the checksum of the whole message. */
+/** `id` is the checksum of the whole message. A probe is an empty piece with the index `count`. */
 type PieceMessage = Envelope & {
   readonly type: 'MessagePiece';
   readonly id: string;
@@ -30,6 +33,8 @@ interface Outgoing {
   readonly pieces: readonly Piece[];
   /** The piece that is under way. */
   readonly index: number;
+  /** The probes since that piece was last sent. */
+  readonly probes: number;
   readonly waiting: readonly Envelope[];
   readonly hasLargeWaiting: boolean;
 }
@@ -49,18 +54,13 @@ export interface TransferStep {
   readonly whole?: Envelope;
 }
 
-const timerPrefix = 'piece transfer to ';
-const timeoutTicks = 500;
+const probeTicks = 10;
+const probesMax = 50;
 /** As in the runtime's queue. Of large messages only one waits: they are snapshots, which get stale. */
 const waitingMax = 10_000;
 
 export function isTransferMessage(message: Envelope): message is PieceMessage | PieceAck {
   return message.type === 'MessagePiece' || message.type === 'MessagePieceAck';
-}
-
-/** The destination of the transfer whose timer this is. */
-export function transferTimerOf(timer: string): NodeId | undefined {
-  return timer.startsWith(timerPrefix) ? timer.slice(timerPrefix.length) : undefined;
 }
 
 /** Sends any message, behind those that wait for its destination. */
@@ -71,7 +71,7 @@ export function sendInOrder(transfers: Transfers, message: Envelope): TransferSt
   if (current === undefined) {
     if (!isLarge) return { transfers, effects: [{ kind: 'send', message }] };
     const pieces = split(message);
-    const first = { source, id: checksumOf(pieces), pieces, index: 0 };
+    const first = { source, id: checksumOf(pieces), pieces, index: 0, probes: 0 };
     return sendPiece(transfers, dest, { ...first, waiting: [], hasLargeWaiting: false });
   }
   if (current.waiting.length >= waitingMax || (isLarge && current.hasLargeWaiting))
@@ -81,15 +81,17 @@ export function sendInOrder(transfers: Transfers, message: Envelope): TransferSt
   return { transfers: withOutgoing(transfers, dest, queued), effects: [] };
 }
 
+/** Sends the piece that is under way, or a probe for it. */
 function sendPiece(transfers: Transfers, dest: NodeId, outgoing: Outgoing): TransferStep {
-  const { source, id, index, pieces } = outgoing;
-  const content = { id, index, count: pieces.length, piece: pieces[index] as Piece };
+  const { source, id, pieces, probes } = outgoing;
+  const index = probes === 0 ? outgoing.index : pieces.length;
+  const content = { id, index, count: pieces.length, piece: pieces[index] ?? [] };
   const message: PieceMessage = { type: 'MessagePiece', source, dest, ...content };
   return {
     transfers: withOutgoing(transfers, dest, outgoing),
     effects: [
       { kind: 'send', message },
-      { kind: 'setTimer', timer: timerPrefix + dest, ticks: timeoutTicks },
+      { kind: 'setTimer', timer: transferTimer(dest), ticks: probeTicks },
     ],
   };
 }
@@ -98,7 +100,15 @@ function withOutgoing(transfers: Transfers, dest: NodeId, outgoing: Outgoing): T
   return { ...transfers, outgoing: new Map(transfers.outgoing).set(dest, outgoing) };
 }
 
-export function abandon(transfers: Transfers, dest: NodeId): Transfers {
+/** Handles the timer of the transfer to `dest`. */
+export function probe(transfers: Transfers, dest: NodeId): TransferStep {
+  const current = transfers.outgoing.get(dest);
+  if (current === undefined || current.probes >= probesMax)
+    return { transfers: abandon(transfers, dest), effects: [] };
+  return sendPiece(transfers, dest, { ...current, probes: current.probes + 1 });
+}
+
+function abandon(transfers: Transfers, dest: NodeId): Transfers {
   const outgoing = new Map(transfers.outgoing);
   outgoing.delete(dest);
   return { ...transfers, outgoing };
@@ -121,7 +131,7 @@ function receivePiece(transfers: Transfers, message: PieceMessage): TransferStep
   };
   const known = transfers.incoming.get(source);
   const before = known?.id === id ? known.pieces : [];
-  // A duplicate, or the same message again after a timeout: the sender learns where to go on.
+  // A probe, a duplicate, or the same message again after a timeout: the sender learns where to go on.
   if (index !== before.length) return { transfers, effects: acknowledge(before.length) };
   const pieces = [...before, piece];
   const incoming = new Map(transfers.incoming).set(source, { id, pieces });
@@ -136,11 +146,12 @@ function receiveAck(transfers: Transfers, { source: peer, id, held }: PieceAck):
   if (current?.id !== id) return { transfers, effects: [] };
   // A late acknowledgement changes nothing, and neither does a late 0 while the first piece is under way.
   const isLost = held === 0 && current.index > 0;
-  if (!isLost && held <= current.index) return { transfers, effects: [] };
+  const isMissing = held === current.index && current.probes > 0;
+  if (!isLost && !isMissing && held <= current.index) return { transfers, effects: [] };
   if (!isLost && held < current.pieces.length)
-    return sendPiece(transfers, peer, { ...current, index: held });
+    return sendPiece(transfers, peer, { ...current, index: held, probes: 0 });
   let after = abandon(transfers, peer);
-  const effects: Effect[] = [{ kind: 'cancelTimer', timer: timerPrefix + peer }];
+  const effects: Effect[] = [{ kind: 'cancelTimer', timer: transferTimer(peer) }];
   for (const message of isLost ? [] : current.waiting) {
     const sent = sendInOrder(after, message);
     after = sent.transfers;

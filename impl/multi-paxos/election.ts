@@ -65,8 +65,11 @@ export function refuse(server: Server, dest: NodeId): ServerStep {
   return { state: server, effects: [send({ type: 'Refused', source, dest, promised })] };
 }
 
-/** Phase 1b. A repeated `Prepare` is answered again, but does not delay the server's own campaign.
- *  @spec MultiPaxos!Promise */
+/**
+ * Phase 1b. A repeated `Prepare` is answered again. The server postpones its own campaign only
+ * once: rivals that reach no majority may outbid each other for ever.
+ * @spec MultiPaxos!Promise
+ */
 export function promise(server: Server, message: MessageOf<'Prepare'>): ServerStep | undefined {
   const { self: source, role, promised } = server;
   const { source: dest, ballot } = message;
@@ -78,9 +81,10 @@ export function promise(server: Server, message: MessageOf<'Prepare'>): ServerSt
   const reply = send({ type: 'Promise', source, dest, ballot, prefix, votes });
   if (ballot === promised) return { state: server, effects: [reply] };
   const keepsCampaign = role.type === 'candidate' && role.ballot > ballot;
-  const next = { ...server, role: keepsCampaign ? role : leaderless };
+  const keepsTimer = keepsCampaign || (role.type === 'follower' && role.hasYielded);
+  const next: Server = { ...server, role: keepsTimer ? role : { ...leaderless, hasYielded: true } };
   const { state, effects } = write(next, { type: 'promise', ballot, votes: [] });
-  return { state, effects: [...effects, reply, awaitLeader(server)] };
+  return { state, effects: [...effects, reply, ...(keepsTimer ? [] : [awaitLeader(server)])] };
 }
 
 export function receivePromise(

@@ -10,6 +10,7 @@ export interface Setting {
   readonly electionTicks: number;
   /** The number of applied commands that a server keeps for lagging peers. */
   readonly retained: number;
+  readonly votesMax: number;
   readonly ballotMax: number;
 }
 

@@ -23,6 +23,8 @@ export interface MultiPaxosOptions {
   readonly retryTicks?: number;
   /** The number of applied commands that a server keeps; default 256. A peer that lags further gets a snapshot. */
   readonly retained?: number;
+  /** A follower that lacks a chosen command stops voting when it holds this many votes; default 512. */
+  readonly votesMax?: number;
   /** For models: no server campaigns with a higher ballot. */
   readonly ballotMax?: number;
 }
@@ -30,11 +32,11 @@ export interface MultiPaxosOptions {
 /** Throws RangeError for invalid options. */
 export function multiPaxos(options: MultiPaxosOptions): Protocol {
   const { servers, clients, heartbeatTicks = 5, electionTicks = 20, retryTicks = 10 } = options;
-  const { retained = 256, ballotMax = Number.MAX_SAFE_INTEGER } = options;
+  const { retained = 256, votesMax = 512, ballotMax = Number.MAX_SAFE_INTEGER } = options;
   const nodes = [...servers, ...clients];
   if (servers.length === 0) throw new RangeError('there must be a server');
   if (new Set(nodes).size < nodes.length) throw new RangeError('two nodes have one name');
-  for (const [name, count] of Object.entries({ electionTicks, retained, ballotMax }))
+  for (const [name, count] of Object.entries({ electionTicks, retained, votesMax, ballotMax }))
     if (!Number.isSafeInteger(count) || count < 1)
       throw new RangeError(`${name} must be a whole number, and at least 1`);
   for (const [name, ticks] of Object.entries({ heartbeatTicks, retryTicks }))
@@ -42,7 +44,7 @@ export function multiPaxos(options: MultiPaxosOptions): Protocol {
       throw new RangeError(`${name} must be a whole number of at least 1, or Infinity`);
   if (Number.isFinite(heartbeatTicks) && electionTicks < 2 * heartbeatTicks)
     throw new RangeError('electionTicks must be at least twice heartbeatTicks');
-  const setting = { servers, heartbeatTicks, electionTicks, retained, ballotMax };
+  const setting = { servers, heartbeatTicks, electionTicks, retained, votesMax, ballotMax };
   const server = serverProgram(setting);
   const client = clientProgram(servers, retryTicks);
   const protocol: Protocol = {
@@ -64,6 +66,7 @@ export function multiPaxos(options: MultiPaxosOptions): Protocol {
         'electionTicks',
         'retryTicks',
         'retained',
+        'votesMax',
         'ballotMax',
       ],
     },

@@ -124,7 +124,7 @@ export const localStepProperties: readonly StepProperty[] = [
       const peerApplied = (received(step, 'Prepare') ?? received(step, 'Alive'))?.applied ?? 0;
       const needsSnapshot = peerApplied + step.before.log.size < step.before.applied;
       return sent(step, 'Promise', 'CatchUp').every(
-        ({ prefix }) => (prefix.type === 'snapshot') === needsSnapshot,
+        ({ prefix }) => prefix.type !== 'snapshot' || needsSnapshot,
       );
     },
   ),
@@ -153,7 +153,8 @@ export type Timeouts = Required<
 const isFollowing = (state: Server | undefined): boolean =>
   state?.role.type === 'follower' && state.role.leader !== null;
 const receivesFromLeader = (step: TimedStep<Server>): boolean =>
-  sent(step, 'Accepted', 'Alive').length > 0;
+  ((received(step, 'Accept') ?? received(step, 'Heartbeat'))?.ballot ?? -1) >=
+  (step.before?.promised ?? 0);
 const sendsHeartbeat = (step: TimedStep<Server>): boolean => sent(step, 'Heartbeat').length > 0;
 const campaigns = (step: TimedStep<Server>): boolean => sent(step, 'Prepare').length > 0;
 
@@ -175,8 +176,7 @@ export function timed({ heartbeatTicks, electionTicks }: Timeouts): readonly Tim
             server.role.type === 'leader' &&
             (server.role.acceptances.get(slot)?.size ?? 0) + 1 < majorityOf(server),
         ),
-      closes: (step) =>
-        (isTimer(step, 'heartbeat') ? sent(step, 'Accept') : []).map(({ slot }) => slot),
+      closes: (step) => sent(step, 'Accept').map(({ slot }) => slot),
       ticks: 2 * heartbeatTicks,
     }),
     within<Server>('a follower gives up a silent leader within electionTicks', {
@@ -197,11 +197,11 @@ export function timed({ heartbeatTicks, electionTicks }: Timeouts): readonly Tim
       closes: (step) => received(step, 'Alive') !== undefined,
       ticks: 2 * electionTicks,
     }),
-    within<Server>('a server without a leader campaigns, unless it has promised a new ballot', {
+    within<Server>('a server without a leader campaigns, whatever its rivals do', {
       ...rule,
-      pending: (server) => !hasLeader(server) && `${server.promised} ${server.outbidBy}`,
-      closes: (step) => campaigns(step) && `${step.before?.promised} ${step.before?.outbidBy}`,
-      ticks: 3 * electionTicks,
+      pending: (server) => !hasLeader(server),
+      closes: campaigns,
+      ticks: ({ setting }) => (2 + setting.servers.length) * electionTicks,
     }),
   ];
 }

@@ -12,15 +12,16 @@ export const settings = defineSettings({
     fc.record({
       count: fc.integer({ min: 3, max: 5 }),
       retained: fc.constantFrom(1, 2, 256),
+      votesMax: fc.constantFrom(2, undefined),
       heartbeatTicks: fc.constantFrom(5, 7),
       electionTicks: fc.constantFrom(20, 15),
       retryTicks: fc.constantFrom(10, 6),
       keys: similarNames(fc, 2),
     }),
-  scope({ count, keys, ...options }) {
+  scope({ count, keys, votesMax = 512, ...options }) {
     const servers = nodeNames('s', count);
     return {
-      protocol: multiPaxos({ servers, clients, ...options }),
+      protocol: multiPaxos({ servers, clients, votesMax, ...options }),
       workload: allOperations(keys),
       timed: timed(options),
       survives: minoritiesOf(servers),

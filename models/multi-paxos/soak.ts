@@ -39,7 +39,7 @@ export const soak = defineSoak<Setting, Memory>({
     }),
   memory: () => ({}),
   cluster: (setting) =>
-    multiPaxos({ servers: serversOf(setting), clients, retained: setting.retained }),
+    multiPaxos({ servers: serversOf(setting), clients, retained: setting.retained, votesMax: 16 }),
   load({ setting, random, sequence, last }) {
     const key = random.pick(keysOf(setting));
     const seen = last?.outcome?.type === 'ok' ? last.outcome.output : null;

@@ -38,11 +38,11 @@ export function referencePhi(z: number): number {
 }
 
 function phiAfter(setting: HeartbeatSetting, peer: Peer, silence: number): number {
-  const { intervals, falsePositives } = peer;
+  const { intervals, margin } = peer;
   const mean = intervals.reduce((sum, it) => sum + it, 0) / intervals.length;
   const squares = intervals.reduce((sum, it) => sum + it * it, 0) / intervals.length;
   const deviation = Math.sqrt(Math.max(squares - mean * mean, setting.deviationMinTicks ** 2));
-  return referencePhi((silence - falsePositives * setting.marginTicks - mean) / deviation);
+  return referencePhi((silence - margin - mean) / deviation);
 }
 
 const timeouts = new WeakMap<Peer, number>();
@@ -65,6 +65,9 @@ export const heartbeatSteps = [
       const { source, incarnation, sequence } = received(step, 'Heartbeat') as Heartbeat;
       const [old, peer] = [before.peers.get(source) as Peer, after.peers.get(source) as Peer];
       if ((incarnation - old.incarnation || sequence - old.sequence) <= 0) return peer === old;
+      const added = (peer.falsePositives - old.falsePositives) * after.setting.marginTicks;
+      if (added > 0 ? peer.margin !== old.margin + added : peer.margin > old.margin)
+        return 'the margin grows by marginTicks with a false positive, and only then';
       const now = timeOf(world, node).monotonic;
       const isOutage = old.isSuspected || incarnation !== old.incarnation;
       const window = [...old.intervals, ...(isOutage ? [] : [now - old.heardAt])];

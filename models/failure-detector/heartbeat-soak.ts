@@ -9,7 +9,7 @@ export const heartbeatOptions = {
   deviationMinTicks: 1,
   marginTicks: 2,
 } as const;
-const { intervalTicks, samplesMax, deviationMinTicks, marginTicks } = heartbeatOptions;
+const { intervalTicks, samplesMax, deviationMinTicks } = heartbeatOptions;
 
 export interface Memory {
   /** The last time without a lasting fault. */
@@ -29,9 +29,9 @@ const delayTicks = 1;
 const windowTicks = (samplesMax + 2) * intervalTicks + checkTicks;
 
 /** Phi reaches 8 within six standard deviations, and a deviation is at most half of the longest interval. */
-function timeoutMax({ intervals, falsePositives }: Peer): number {
+function timeoutMax({ intervals, margin }: Peer): number {
   const longest = Math.max(...intervals);
-  return longest + 6 * Math.max(deviationMinTicks, longest / 2) + falsePositives * marginTicks;
+  return longest + 6 * Math.max(deviationMinTicks, longest / 2) + margin;
 }
 
 /** Whether this holds of each peer of each observer that has no lasting fault. */

@@ -29,7 +29,10 @@ export const model = defineModel({
     'Chandra and Toueg, Unreliable failure detectors for reliable distributed systems, JACM 43, 1996',
     'Hayashibara, Defago, Yared and Katayama, The phi accrual failure detector, SRDS 2004',
   ],
-  revisions: [{ change: 'a death in a whole list only makes a member suspect' }],
+  revisions: [
+    { change: 'a death in a whole list only makes a member suspect' },
+    { change: 'each node probes in an order of its own' },
+  ],
   recorded,
   mapping,
   mappings: [{ mapping: heartbeatMapping, config: 'MCHeartbeatDetectorReplay.cfg' }],

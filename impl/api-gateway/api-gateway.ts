@@ -3,7 +3,7 @@
  * option: symbolic in the simulator, and that of node:crypto behind `lockstep run --listen`.
  */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import {
   clockMax,
@@ -15,7 +15,7 @@ import {
   variants,
 } from '../lib/validation/shape.ts';
 import { type Shapes, validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { authProgram, type RotateKey } from './auth-server.ts';
 import { clientProgram } from './client.ts';
 import { gatewayProgram } from './gateway.ts';
@@ -56,7 +56,7 @@ function shapesOf({ auth, services }: Settings): Shapes {
 export function apiGateway(options: Cluster & Partial<Limits>): Protocol {
   const settings = settingsOf(options);
   const { auth, gateways, services, clients } = settings;
-  const programs = new Map<NodeId, ReturnType<Protocol['program']>>();
+  const programs = new Programs();
   programs.set(auth, authProgram(settings));
   for (const node of gateways) programs.set(node, gatewayProgram(settings));
   for (const [service, instances] of services)

@@ -1,6 +1,6 @@
 /** A strongly consistent blob store in the style of Windows Azure Storage (Calder et al., SOSP 2011, sections 4 and 5). */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -54,13 +54,11 @@ export function blobStore(options: BlobStoreOptions): Protocol {
     servers: managers,
     clients: [...clients, ...custodians],
   });
-  const programs = new Map<NodeId, ReturnType<Protocol['program']>>();
+  const programs = new Programs();
   for (const node of managers) programs.set(node, group.program(node));
   for (const node of extentNodes) programs.set(node, extentNodeProgram);
   for (const node of custodians) programs.set(node, custodianProgram(config));
   for (const node of clients) programs.set(node, frontEndProgram(config));
-  if (programs.size < [managers, extentNodes, custodians, clients].flat().length)
-    throw new RangeError('two nodes have the same name');
   const checked = validated(
     protocolOf('blob-store', programs, clients),
     blobShapes(limits.blockBytes, custodians),

@@ -1,6 +1,6 @@
 /** A replicated shopping cart without coordination (Hellerstein and Alvaro, "Keeping CALM", CACM 2020). */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
@@ -36,12 +36,10 @@ export function calmCart(options: CartOptions): Protocol<ReplicaProgram | Client
   const numbers = { updatesMax, retryTicks, gossipTicks, gossipMax };
   checkPositive({ ...numbers, 'the number of replicas': replicas.length });
   const config = { replicas, ...numbers };
-  const programs = new Map<NodeId, ReplicaProgram | ClientProgram>();
+  const programs = new Programs<ReplicaProgram | ClientProgram>();
   for (const replica of replicas) programs.set(replica, replicaProgram(config));
   for (const [index, client] of clients.entries())
     programs.set(client, clientProgram(config, replicas[index % replicas.length] as NodeId));
-  if (programs.size < replicas.length + clients.length)
-    throw new RangeError('two nodes have the same name');
   const checked = inPieces(
     validated(protocolOf('calm-cart', programs, clients), cartShapes(clients)),
   );

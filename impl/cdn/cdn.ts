@@ -6,10 +6,10 @@
 import type { Written } from '../http-cache/message.ts';
 import { type OriginProgram, originProgram } from '../http-cache/origin.ts';
 import { httpCacheShapes } from '../http-cache/shapes.ts';
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type Edge, edgeProgram } from './edge.ts';
 import { checkSettings, defaultTuning, type Layout, serversOf, type Tuning } from './options.ts';
@@ -35,7 +35,7 @@ export function cdn({ site = [], ...options }: CdnOptions): Protocol<CdnProgram>
     throw new RangeError('the date of a page must be a number');
   const { origin, shield, pops, clients } = settings;
   const [edge, client] = [edgeProgram(settings), clientProgram(settings)];
-  const programs = new Map<NodeId, CdnProgram>([
+  const programs = new Programs<CdnProgram>([
     [origin, originProgram(site, Number.POSITIVE_INFINITY)],
     [shield, shieldProgram(settings)],
     ...pops.flat().map((node) => [node, edge] as const),

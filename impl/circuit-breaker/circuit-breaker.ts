@@ -1,6 +1,6 @@
 /** The protocol: callers, a circuit breaker, and a service whose shards fail independently. */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { checkDurations } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -21,7 +21,7 @@ export function circuitBreaker(
 ): Protocol<CircuitBreakerProgram> {
   const { breaker, service, limits, slowTicks, coolDownTicks, patienceTicks = Infinity } = setting;
   checkDurations({ slowTicks, coolDownTicks, patienceTicks });
-  const programs = new Map<NodeId, CircuitBreakerProgram>([
+  const programs = new Programs<CircuitBreakerProgram>([
     ...clients.map((client) => [client, clientProgram(setting)] as const),
     [breaker, breakerProgram(setting, noCircuits(limits))],
     [service, serviceProgram],

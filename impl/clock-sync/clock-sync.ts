@@ -3,7 +3,7 @@
  * interval. Other protocols embed the clock of clock.ts, and add the servers of server.ts.
  */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { variants } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -22,7 +22,7 @@ export interface ClockSyncOptions extends ClockOptions {
  */
 export function clockSync({ clients, ...options }: ClockSyncOptions): Protocol {
   const settings = clockSettings(options);
-  const programs = new Map<NodeId, ReturnType<Protocol['program']>>();
+  const programs = new Programs();
   for (const name of settings.timeServers)
     programs.set(name, timeServerProgram(settings.errorTicks));
   for (const name of clients) programs.set(name, clientProgram(settings));

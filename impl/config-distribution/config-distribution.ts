@@ -3,7 +3,7 @@
  * constant work, static stability, and the smaller service in control of the pace.
  */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { type Shapes, validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
@@ -20,7 +20,7 @@ import { storeProgram } from './store.ts';
 export function configDistribution(options: DistributionOptions): Protocol {
   const settings = distributionSettings(options);
   const { control, stores, proxies } = settings;
-  const programs = new Map<NodeId, ReturnType<Protocol['program']>>();
+  const programs = new Programs();
   programs.set(control, controlPlaneProgram(settings));
   for (const store of stores) programs.set(store, storeProgram());
   for (const proxy of proxies) programs.set(proxy, proxyProgram(settings));

@@ -1,5 +1,5 @@
 /** The options of configuration distribution. The defaults are for ticks of 10 ms. */
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkChoice, checkPositive } from '../lib/validation/options.ts';
 import { textBytesMax } from '../lib/validation/shape.ts';
 import type { NodeId } from '../protocol.ts';
 import { noConfig } from './config.ts';
@@ -43,6 +43,7 @@ const defaults = {
 export function distributionSettings(options: DistributionOptions): DistributionSettings {
   const settings = { ...defaults, ...options };
   const { stores, snapshotBytes, deltasMax, entriesMax, uploadTicks, pollTicks } = settings;
+  checkChoice('mode', settings.mode ?? 'snapshots', ['snapshots', 'deltas']);
   checkPositive({
     stores: stores.length,
     snapshotBytes,

@@ -1,6 +1,6 @@
 /** Clients that send to one server through one bottleneck queue. */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -34,7 +34,7 @@ export function congestionControl(
 ): Protocol<ClientProgram | GatewayProgram | ServerProgram> {
   checkSetting(setting);
   const [gateway, server] = ['gateway', 'server'];
-  const programs = new Map<NodeId, ClientProgram | GatewayProgram | ServerProgram>([
+  const programs = new Programs<ClientProgram | GatewayProgram | ServerProgram>([
     ...[...setting.clients].map(
       ([name, controller]) => [name, clientProgram(controller, { ...setting, gateway })] as const,
     ),

@@ -1,6 +1,6 @@
 /** COPS with get-transactions (Lloyd, Freedman, Kaminsky and Andersen, SOSP 2011): causal+ consistency across data centres. */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
@@ -33,7 +33,7 @@ export function copsCausal(options: CopsOptions): Protocol<ShardProgram | Client
   const homes = new Map(Object.entries(options.clients));
   const config = { sites, shards: [...sites.values()].flat(), ...numbers };
   if (sites.size < 2) throw new RangeError('there must be at least two data centres');
-  const programs = new Map<NodeId, ShardProgram | ClientProgram>();
+  const programs = new Programs<ShardProgram | ClientProgram>();
   for (const [site, shards] of sites) {
     if (shards.length === 0) throw new RangeError(`the data centre ${site} has no shard`);
     for (const shard of shards) programs.set(shard, shardProgram(config, site));
@@ -42,8 +42,6 @@ export function copsCausal(options: CopsOptions): Protocol<ShardProgram | Client
     if (!sites.has(home)) throw new RangeError(`the home of ${client} is not a data centre`);
     programs.set(client, clientProgram(config, home));
   }
-  if (programs.size < config.shards.length + homes.size)
-    throw new RangeError('two nodes have the same name');
   const clients = [...homes.keys()];
   const protocol = protocolOf('cops-causal', programs, clients);
   const checked = inPieces(validated(protocol, copsShapes([...sites.keys()], clients)));

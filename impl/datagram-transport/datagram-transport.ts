@@ -3,7 +3,7 @@
  * in both directions, on one connection that survives a change of the client's address.
  */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { integer, refined, text, variants } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -22,7 +22,7 @@ export function datagramTransport(options: Partial<Settings> = {}): Protocol {
   const settings = settingsOf(options);
   const nodes = ['client', 'server'];
   const program = endpointProgram(settings);
-  const programs = new Map(nodes.map((node) => [node, program]));
+  const programs = new Programs(nodes.map((node) => [node, program]));
   const { stream, data, address } = {
     stream: integer(0, settings.streams - 1),
     data: refined(text(), (value) =>

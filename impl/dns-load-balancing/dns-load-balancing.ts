@@ -3,11 +3,11 @@
  * turns health checks into plans, independent enactors apply them to a zone, and clients cache the answers for a TTL.
  */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { flag, name, variants } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { clientProgram, type Operation } from './client.ts';
 import { enactorProgram } from './enactor.ts';
 import { endpointProgram, type SetServing } from './endpoint.ts';
@@ -22,7 +22,7 @@ import { zoneProgram } from './zone.ts';
 export function dnsLoadBalancing(options: Cluster & Partial<Limits>): Protocol {
   const settings = settingsOf(options);
   const { planner, enactors, nameServer, endpoints, clients } = settings;
-  const programs = new Map<NodeId, ReturnType<Protocol['program']>>();
+  const programs = new Programs();
   programs.set(planner, plannerProgram(settings));
   for (const node of enactors) programs.set(node, enactorProgram(settings));
   programs.set(nameServer, zoneProgram(settings));

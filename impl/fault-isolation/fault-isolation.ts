@@ -1,6 +1,6 @@
 /** A multi-tenant key-value service with two kinds of bulkheads: cells behind thin routers, and shuffle shards within each cell. */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
@@ -16,9 +16,7 @@ import { workerProgram } from './worker.ts';
 export function faultIsolation(options: Nodes & Partial<Limits>): Protocol {
   const config = configOf(options);
   const { controller, routers, cells, clients } = config;
-  const programs = new Map<NodeId, ReturnType<Protocol['program']>>([
-    [controller, controllerProgram(config)],
-  ]);
+  const programs = new Programs([[controller, controllerProgram(config)]]);
   for (const router of routers) programs.set(router, routerProgram);
   for (const { store, workers, spares } of cells) {
     programs.set(store, storeProgram(config));

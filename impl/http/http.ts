@@ -1,11 +1,11 @@
 /** HTTP: clients with persistent connections, and an origin server with conditional requests. */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type HttpOptions, settingsOf } from './options.ts';
 import { type ServerProgram, serverProgram } from './server.ts';
@@ -17,7 +17,7 @@ export type HttpProgram = ClientProgram | ServerProgram;
 export function http(options: HttpOptions): Protocol<HttpProgram> {
   const settings = settingsOf(options);
   const { clients, server, secondTicks } = settings;
-  const programs = new Map<NodeId, HttpProgram>([
+  const programs = new Programs<HttpProgram>([
     ...clients.map((client) => [client, clientProgram(settings)] as const),
     [server, serverProgram(settings)],
   ]);

@@ -3,11 +3,11 @@
  * backends by connection tracking and consistent hashing. Backends answer clients directly.
  */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { name, oneOf, text, variants } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { backendProgram } from './backend.ts';
 import { balancerProgram } from './balancer.ts';
 import { type ClientInput, clientProgram, type Operation } from './client.ts';
@@ -26,7 +26,7 @@ const dataBytesMax = 1460;
 export function l4LoadBalancer(options: Options): Protocol {
   const settings = settingsOf(options);
   const { clients, balancers, backends } = settings;
-  const programs = new Map<NodeId, ReturnType<Protocol['program']>>();
+  const programs = new Programs();
   programs.set(routerName, routerProgram(settings));
   programs.set(controllerName, controllerProgram(settings));
   for (const node of balancers) programs.set(node, balancerProgram(settings));

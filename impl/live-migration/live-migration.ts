@@ -2,7 +2,7 @@
 
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
-import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
+import { checkChoice, checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type InstanceProgram, instanceProgram } from './instance.ts';
@@ -34,6 +34,7 @@ export function liveMigration(options: LiveMigrationOptions): Protocol<Migration
   const { x, y, migrator, instances, batch = 100, giveUpAfter = 100, first = 'off' } = options;
   const nodes = [migrator, x, y, ...instances];
   if (new Set(nodes).size < nodes.length) throw new RangeError('two nodes have one name');
+  checkChoice('first', first, ['off', 'ready']);
   checkPositive({ batch, giveUpAfter });
   const { lagMax = 4 * batch, compare = true } = options;
   checkNonNegative({ lagMax });

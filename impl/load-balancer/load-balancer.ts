@@ -1,10 +1,10 @@
 /** A layer 7 load balancer: clients, independent balancers, and the backends that they share. */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { type BackendProgram, backendProgram } from './backend.ts';
 import { type BalancerProgram, balancerProgram } from './balancer.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -34,7 +34,7 @@ function checkSetting(setting: Setting): void {
 /** Throws RangeError for an invalid option. */
 export function loadBalancer(setting: Setting): Protocol<LoadBalancerProgram> {
   checkSetting(setting);
-  const programs = new Map<NodeId, LoadBalancerProgram>([
+  const programs = new Programs<LoadBalancerProgram>([
     ...setting.clients.map((client) => [client, clientProgram(setting)] as const),
     ...setting.balancers.map((balancer) => [balancer, balancerProgram(setting)] as const),
     ...setting.backends.map((backend) => [backend, backendProgram(setting)] as const),

@@ -1,9 +1,9 @@
 /** Local caches, configured: application processes that each have a cache, their clients, and the database that they share. */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type DatabaseProgram, databaseProgram } from './database.ts';
 import { checkSettings, defaultTuning, type Layout, type Tuning } from './options.ts';
@@ -18,7 +18,7 @@ export function localCache(options: Layout & Partial<Tuning>): Protocol<LocalCac
   checkSettings(settings);
   const { database, processes, clients } = settings;
   const [ofProcess, ofClient] = [processProgram(settings), clientProgram(settings)];
-  const programs = new Map<NodeId, LocalCacheProgram>([
+  const programs = new Programs<LocalCacheProgram>([
     [database, databaseProgram],
     ...processes.map((node) => [node, ofProcess] as const),
     ...clients.map((node) => [node, ofClient] as const),

@@ -1,7 +1,7 @@
 /** A merge queue, as in bors, Zuul and GitHub: main moves only to a commit whose exact tree has passed the tests. */
 
 import { sortedMap } from '../lib/collections/sorted-map.ts';
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
@@ -46,13 +46,11 @@ export function mergeQueue(options: MergeQueueOptions): Protocol<AnyProgram> {
   const config = { ...limits, runners, initial: sortedMap(Object.entries(files)) };
   const failure = mergeAndTest(config.initial, []);
   if (failure !== null) throw new RangeError(`the first tree fails the tests: ${failure}`);
-  const programs = new Map<NodeId, AnyProgram>();
+  const programs = new Programs<AnyProgram>();
   programs.set(queueNode, queueProgram(config));
   programs.set(repositoryNode, repositoryProgram(config));
   for (const runner of runners) programs.set(runner, runnerProgram);
   for (const client of clients) programs.set(client, clientProgram(config));
-  if (programs.size < 2 + runners.length + clients.length)
-    throw new RangeError('two nodes have the same name');
   const protocol = protocolOf('merge-queue', programs, clients);
   const checked = inPieces(validated(protocol, mergeQueueShapes(clients, runners)));
   return withOptions(

@@ -1,7 +1,7 @@
 /** A broker with durable queues and partitioned topics, with its producers and consumers. */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
@@ -44,14 +44,12 @@ export function messageBroker(parties: Parties): Protocol<MessageBrokerProgram> 
   for (const group of members.values())
     if (!setting.subscriptions.has(group))
       throw new RangeError(`the consumer group ${group} has no subscription`);
-  const programs = new Map<NodeId, MessageBrokerProgram>([
+  const programs = new Programs<MessageBrokerProgram>([
     [setting.broker, brokerProgram(setting)],
     ...producers.map((name) => [name, producerProgram(setting, numbersAtOnce)] as const),
     ...[...consumers].map(([name, queue]) => [name, consumerProgram(setting, queue)] as const),
     ...[...members].map(([name, group]) => [name, memberProgram(setting, group)] as const),
   ]);
-  if (programs.size < 1 + producers.length + consumers.size + members.size)
-    throw new RangeError('two nodes have one name');
   const shapes = messageBrokerShapes(setting, producers, [...consumers.keys()]);
   const checked = inPieces(validated(protocolOf('message-broker', programs, producers), shapes));
   return withOptions(

@@ -5,7 +5,7 @@
  */
 
 import { calibration, timeServerProgram } from '../clock-sync/server.ts';
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { access } from '../lib/transactions/shapes.ts';
 import {
@@ -18,7 +18,7 @@ import {
   variants,
 } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import {
   type EmbeddedMachine,
   type EmbeddedOptions,
@@ -50,7 +50,7 @@ export type Replicate = (
  */
 export function newsql(options: NewSqlOptions, replicate: Replicate = embeddedServer): Protocol {
   const settings = settingsOf(options);
-  const programs = new Map<NodeId, AnyProgram>();
+  const programs = new Programs<AnyProgram>();
   for (const [shard, { servers }] of settings.shards.entries()) {
     const machine = shardMachine({ shard, versionsMax: settings.versionsMax });
     const program = replicate(machine, shardHost(settings, shard), { ...options.raft, servers });

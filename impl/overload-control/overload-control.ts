@@ -1,11 +1,11 @@
 /** The protocol: clients, a load shedder, and the stages behind it. */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withFallbackClock } from '../lib/fallback-clock.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { checkDurations, checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type ShedderProgram, shedderProgram } from './load-shedder.ts';
 import type { Setting } from './message.ts';
@@ -18,7 +18,7 @@ export type OverloadProgram = ClientProgram | ShedderProgram | StageProgram;
 export function overloadControl(setting: Setting): Protocol<OverloadProgram> {
   checkSetting(setting);
   const { clients, door, stages, ...limits } = setting;
-  const programs = new Map<NodeId, OverloadProgram>([
+  const programs = new Programs<OverloadProgram>([
     ...clients.map((client) => [client, clientProgram(setting)] as const),
     [door, withFallbackClock(shedderProgram(setting), { ticks: () => 0 })],
     ...stages.map(({ name, workTicks }, index) => {

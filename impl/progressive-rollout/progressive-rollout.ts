@@ -1,6 +1,6 @@
 /** Progressive rollout: an orchestrator upgrades hosts in waves, and two flag services control features at run time. */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkDurations, checkNonNegative, checkPositive } from '../lib/validation/options.ts';
@@ -44,7 +44,7 @@ export function progressiveRollout(options: RolloutOptions): Protocol<RolloutPro
   const waves = setting.waves.map((wave) => wave.filter((name) => !removedHosts.includes(name)));
   const hosts = waves.flat();
   const host = hostProgram({ orchestrator, first, application });
-  const programs = new Map<NodeId, RolloutProgram>([
+  const programs = new Programs<RolloutProgram>([
     [orchestrator, orchestratorProgram({ ...setting, waves })],
     [share, boardProgram({ board: 'share', hosts })],
     [killSwitch, boardProgram({ board: 'switch', hosts })],

@@ -1,12 +1,12 @@
 /** The protocol: limiters that share a limit, their store, and limiters with a limit of their own. */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { type LimiterProgram, limiterProgram } from './limiter.ts';
 import { type LocalProgram, localProgram } from './local.ts';
 import type { Setting } from './message.ts';
@@ -19,7 +19,7 @@ export type RateProgram = LimiterProgram | LocalProgram | StoreProgram;
 export function rateLimiter(setting: Setting): Protocol<RateProgram> {
   checkSetting(setting);
   const { store, limiters, locals } = setting;
-  const programs = new Map<NodeId, RateProgram>([
+  const programs = new Programs<RateProgram>([
     [store, storeProgram(setting)],
     ...limiters.map((limiter) => [limiter, limiterProgram(setting)] as const),
     ...locals.map(([limiter, by]) => [limiter, localProgram(by, setting)] as const),

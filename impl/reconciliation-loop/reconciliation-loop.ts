@@ -4,10 +4,10 @@
  */
 
 import { type ClientState, retryingClient } from '../lib/client/retrying-client.ts';
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { apiServerProgram } from './api-server.ts';
 import { autoscalerProgram } from './autoscaler.ts';
 import { controllerProgram } from './controller.ts';
@@ -23,7 +23,7 @@ import { metrics, operations } from './shapes.ts';
 export function reconciliationLoop(options: LoopOptions): Protocol {
   const settings = loopSettings(options);
   const { api, controllers, kubelet, autoscaler, clients } = settings;
-  const programs = new Map<NodeId, ReturnType<Protocol['program']>>();
+  const programs = new Programs();
   programs.set(api, apiServerProgram(settings));
   for (const name of controllers) programs.set(name, controllerProgram(settings, reconcile));
   programs.set(kubelet, controllerProgram(settings, startPod));

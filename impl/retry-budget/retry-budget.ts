@@ -1,11 +1,11 @@
 /** The protocol: clients, a chain of fronts, and the servers behind them. */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { checkNonNegative, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
-import type { NodeId, Protocol } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type FrontProgram, frontProgram } from './front.ts';
 import type { Setting } from './message.ts';
@@ -23,7 +23,7 @@ export function retryBudget(setting: Setting): Protocol<RetryBudgetProgram> {
   checkNonNegative({ workTicks });
   if (!Number.isFinite(seed)) throw new RangeError('seed must be a finite number');
   for (const { policy } of fronts) checkPolicy(policy, workTicks);
-  const programs = new Map<NodeId, RetryBudgetProgram>([
+  const programs = new Programs<RetryBudgetProgram>([
     ...clients.map((client) => [client, clientProgram(setting)] as const),
     ...fronts.map(({ node, policy }, index) => {
       const next = fronts[index + 1]?.node;

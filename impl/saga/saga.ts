@@ -1,9 +1,9 @@
 /** An agency that books trips, and the companies that sell their parts. */
 
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
-import { checkPositive } from '../lib/validation/options.ts';
+import { checkChoice, checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type AgencyProgram, agencyProgram } from './agency.ts';
@@ -30,11 +30,12 @@ export function saga({
 }: Parties): Protocol<SagaProgram> {
   const setting = { ...given, compensation, ticks: { ...defaultTicks, ...given.ticks } };
   checkPositive({ sagasMax: setting.sagasMax, ...setting.ticks });
+  checkChoice('compensation', compensation, ['reverse', 'parallel']);
   const stocks = [...setting.companies.values()].flatMap((stock) => [...stock]);
   for (const [item, count] of stocks) {
     if (!(count >= 0)) throw new RangeError(`companies: the stock of ${item} must be at least 0`);
   }
-  const programs = new Map<string, SagaProgram>([
+  const programs = new Programs<SagaProgram>([
     [setting.agency, agencyProgram(setting)],
     ...[...setting.companies].map(([name, stock]) => [name, companyProgram(stock)] as const),
     ...clients.map((client) => [client, clientProgram(setting)] as const),

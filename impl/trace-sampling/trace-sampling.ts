@@ -1,7 +1,7 @@
 /** Distributed tracing with head and tail sampling, as in Dapper and OpenTelemetry: a trace is kept whole, dropped whole, or marked incomplete. */
 
 import { ringOf } from '../consistent-hashing/ring.ts';
-import { protocolOf } from '../lib/define-protocol.ts';
+import { Programs, protocolOf } from '../lib/define-protocol.ts';
 import { withOptions } from '../lib/option-classes.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -76,15 +76,13 @@ export function traceSampling(options: TraceSamplingOptions): Protocol<AnyProgra
     collectors,
     ring: ringOf(collectors, placesEach),
   };
-  const programs = new Map<NodeId, AnyProgram>();
+  const programs = new Programs<AnyProgram>();
   programs.set(gatewayNode, gatewayProgram(config));
   for (const service of services) programs.set(service, serviceProgram(config));
   programs.set(brokerNode, brokerProgram(config));
   for (const collector of collectors) programs.set(collector, collectorProgram(config));
   programs.set(storeNode, storeProgram(config));
   for (const client of clients) programs.set(client, clientProgram(config));
-  if (programs.size < 3 + services.length + collectors.length + clients.length)
-    throw new RangeError('two nodes have the same name');
   const protocol = { ...protocolOf('trace-sampling', programs, clients), readsClock: true };
   const checked = validated(protocol, traceSamplingShapes(services, collectors));
   return withOptions(

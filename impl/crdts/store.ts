@@ -28,6 +28,7 @@ const crdts = {
 
 export type TypeName = keyof typeof crdts;
 export type ObjectName = string;
+export const typeNames = Object.keys(crdts) as readonly TypeName[];
 /** The type of each object: fixed, the same at every replica. */
 export type Schema = Readonly<Record<ObjectName, TypeName>>;
 

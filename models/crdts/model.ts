@@ -33,6 +33,7 @@ export const model = defineModel({
         'the fixed scope pings a silent peer, and messages list the elements of a set in order',
     },
     { change: 'a whole state comes with deltas' },
+    { change: 'deletions in a list travel as deltas' },
   ],
   recorded,
   mapping,

@@ -2,7 +2,7 @@
 export const recorded = {
   states: {
     "MCCrdtCore.cfg": [2110, 10297, 13],
-    "MCCrdtCoreGarbage.cfg": [3023, 12887, 10],
+    "MCCrdtCoreGarbage.cfg": [3023, 13383, 10],
     "MCDeltaBuffer.cfg": [4232, 20139, 12],
     "MCCrdtCoreGCounter.cfg": [404, 2365, 10],
     "MCCrdtCorePnCounter.cfg": [394, 2281, 9],
@@ -13,7 +13,7 @@ export const recorded = {
     "MCCrdtCoreOrSetLarge.cfg": [13558, 106239, 13],
     "MCCrdtCoreRga.cfg": [1790, 6553, 8],
     "MCCrdtCoreBackup.cfg": [4117, 15358, 14],
-    "MCCrdtCoreBackupRgaLarge.cfg": [4223, 15877, 14],
+    "MCCrdtCoreBackupRgaLarge.cfg": [4223, 15941, 14],
     "MCCrdtCoreLiveness.cfg": [644, 4337, 11],
     "MCCrdtCoreLivenessDelta.cfg": [1580, 13169, 20],
     "MCCrdtCoreLivenessBackupLarge.cfg": [4636, 31049, 17],

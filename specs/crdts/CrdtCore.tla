@@ -95,20 +95,22 @@ Missing(r, p) == seen[r] \ known[r][p]
 
 Group(r, p) == Unseen(buffer[r], known[r][p])
 
-\* A deleted element may have been discarded where this delta arrives, and then
-\* nothing can be inserted after it there.
-HasLiveParent(r, o, d) ==
+\* A peer that has seen the deletion of an element may have discarded it, and
+\* then nothing can be inserted after it there.
+HasLiveParent(r, p, o, d) ==
   Schema[o] = "Rga" =>
     \A t \in DOMAIN d.state :
       LET parent == d.state[t].parent
           here == state[r][o]
-      IN  parent = Root
-            \/ (parent \in DOMAIN here /\ here[parent].deleted = {})
+      IN  \/ d.state[t].deleted # {}
+          \/ parent = Root
+          \/ /\ parent \in DOMAIN here
+             /\ here[parent].deleted \cap known[r][p] = {}
 
 CanDelta(r, p) ==
   /\ Deltas
   /\ Missing(r, p) \subseteq TagsOf(buffer[r])
-  /\ \A o \in Object : \A d \in Group(r, p)[o] : HasLiveParent(r, o, d)
+  /\ \A o \in Object : \A d \in Group(r, p)[o] : HasLiveParent(r, p, o, d)
 
 \* For models that bound how much is sent, and when whole states are.
 WithinNetBound(m) == TRUE

@@ -35,7 +35,7 @@ export function replicatedStateMachine<State, Operation, Output>(
   stateMachine: StateMachine<State, Operation, Output>,
   options: RaftOptions,
 ): Protocol {
-  const { servers, clients, attemptsMax = 6 } = options;
+  const { servers, clients, attemptsMax = Math.max(6, servers.length + 1) } = options;
   const server = serverProgram(serverOptions(stateMachine, options));
   const client = clientProgram({ servers, attemptsMax, stateMachine });
   // `operationRoom` leaves 128 bytes for the rest of a record, which needs half of them.

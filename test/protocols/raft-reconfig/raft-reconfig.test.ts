@@ -6,6 +6,7 @@ import { jsonSnapshot } from '../../../impl/raft/raft.ts';
 import { raftReconfig, reconfigurable } from '../../../impl/raft-reconfig/raft-reconfig.ts';
 import { playedOrThrow } from '../../../models/lib/played-or-throw.ts';
 import { replayedSetting } from '../../../models/raft-reconfig/scopes.ts';
+import { ClockedCluster } from '../../clocked-cluster.ts';
 
 test.each([
   [{ type: 'add', server: 's9' }, 'add.server must be one of'],
@@ -64,4 +65,12 @@ test('a counter moves to another server with its state', () => {
     { type: 'ok', output: 2 },
     { type: 'ok', output: { voters: ['s2'], learners: [] } },
   ]);
+});
+
+test('a new client finds the cluster behind six servers that are shut down', () => {
+  const servers = Array.from({ length: 9 }, (_, index) => `s${index + 1}`);
+  const options = { servers, voters: servers.slice(6), segmentFrames: 64, frameBytes: 512 };
+  const cluster = new ClockedCluster(raftReconfig({ ...options, clients: ['c'] }));
+  for (const node of servers.slice(0, 6)) cluster.driver.apply({ type: 'crash', node });
+  expect(cluster.ask('c', { type: 'put', key: 'k', value: 1 })?.type).toBe('ok');
 });

@@ -62,6 +62,13 @@ test('a store refuses a file of pages that ends before a page which the log no l
   expect(refusalOf(stage, files)).toBe('pages is too short: it has 0 of 192 bytes');
 });
 
+test('a store refuses a page that is newer than the end of its log', () => {
+  const stage = new Stage().play(...logged, ...flushed('r'));
+  const files = new Map(filesOf(diskOf(stage)));
+  files.set('log.1', '\0'.repeat(files.get('log.1')?.length ?? 0));
+  expect(refusalOf(stage, files)).toBe('page r is newer than the end of the log');
+});
+
 test('a crash at any step from the first start on is accepted, whichever run of writes it keeps', () => {
   const stage = new Stage();
   for (const move of truncated) {

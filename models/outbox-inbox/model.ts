@@ -25,7 +25,7 @@ import { anything, itself, overlapping } from './workload.ts';
 const refine = {
   options: { network: 'set' },
   faults: ['crash', 'crash in the middle of a step'],
-  crashesMax: 1,
+  crashesMax: 2,
   worldsMax: 100_000,
 } as const;
 

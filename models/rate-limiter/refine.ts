@@ -38,7 +38,7 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
     ...refine,
     config: 'MCSharedLimitRefineCrash.cfg',
     faults: ['crash', 'crash in the middle of a step'],
-    crashesMax: 1,
+    crashesMax: 2,
     crashable: ['store'],
   },
   {

@@ -85,6 +85,10 @@ function refillTicks({ kind, isWithin, share, burst }: Drawn, limiters: number):
 /** After a fault, the store may refill the two other limiters first. */
 const waitTicks = (drawn: Drawn): number => refillTicks(drawn, 2) + askTicks(drawn);
 
+/** After a fault, requests within the limit may be denied until all shares are refilled. */
+const graceTicks = (drawn: Drawn): number =>
+  askTicks(drawn) + 2 * reportTicks + refillTicks(drawn, 3);
+
 const overLimit = { waived: 'the load exceeds the limit, and the store is not fair to limiters' };
 
 export const soak = defineSoak({
@@ -104,7 +108,7 @@ export const soak = defineSoak({
   memory: () => ({ refilledAt: 0 }),
   load({ calls, random, sequence, setting, phase, memory, now }): Take {
     if (phase === 'transient faults' || phase === 'lasting fault')
-      memory.refilledAt = now + askTicks(setting) + 2 * reportTicks + refillTicks(setting, 3);
+      memory.refilledAt = now + graceTicks(setting);
     if (setting.isWithin || calls % 2 === 0) return { type: 'take', key: hot, tokens: 1 };
     const key = random.chance(0.2) ? `${hot}${sequence}` : hot;
     return { type: 'take', key, tokens: 1 + random.below(2) };
@@ -121,6 +125,7 @@ export const soak = defineSoak({
   recoversFrom: ['packet loss', 'hung node'],
   // A local limiter sends no messages. With six runs for each fault, a network fault nearly always meets shared ones.
   runs: 25,
+  ticks: (drawn) => Math.max(200, graceTicks(drawn) + 100),
   timed: (drawn) => [withinLimit(drawn)],
   finalReads({ setting: { kind, share, burst }, stress }): readonly Take[] {
     // This stress run ends with a restart that halves the burst.

@@ -66,7 +66,7 @@ export const model = defineModel({
     protocol: refined,
     workload: once('flight gold'),
     faults: ['crash', 'crash in the middle of a step'],
-    crashesMax: 1,
+    crashesMax: 2,
   },
   refineAlso: [
     {

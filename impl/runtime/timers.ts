@@ -13,11 +13,22 @@ export interface Timers {
 /** The longest delay that setTimeout supports. */
 const millisMax = 2 ** 31 - 1;
 
+/** A timer of 0 does not use setTimeout, whose least delay would allow only 1,000 in a row a second. */
+function after(millis: number, fire: () => void): () => void {
+  if (millis === 0) {
+    const immediate = setImmediate(fire);
+    return () => clearImmediate(immediate);
+  }
+  const timeout = setTimeout(fire, millis);
+  return () => clearTimeout(timeout);
+}
+
 /** `onTimeout` is called when a timer fires. The timer is then no longer set. */
 export function realTimers(tickMillis: number, onTimeout: (timer: string) => void): Timers {
-  const set = new Map<string, NodeJS.Timeout>();
+  /** The function that stops each timer. */
+  const set = new Map<string, () => void>();
   const cancel = (timer: string): void => {
-    clearTimeout(set.get(timer));
+    set.get(timer)?.();
     set.delete(timer);
   };
   return {
@@ -28,7 +39,7 @@ export function realTimers(tickMillis: number, onTimeout: (timer: string) => voi
         set.delete(timer);
         onTimeout(timer);
       };
-      set.set(timer, setTimeout(fire, millis));
+      set.set(timer, after(millis, fire));
     },
     cancel,
     close() {

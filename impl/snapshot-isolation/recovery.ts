@@ -31,7 +31,7 @@ export function restart(records: readonly LogRecord[]): StoreStep {
     clock: checkpoint.clock + commits.length,
     pending: [],
     chains: sortedMap(chains),
-    multiVersionKeys: new Set(),
+    superseded: new Map(),
     outConflictKeys: new Set(),
     oldReads: { keys: new Map(), ranges: new Map() },
     transactions: new Map(),

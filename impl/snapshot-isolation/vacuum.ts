@@ -1,4 +1,5 @@
 /** Deletes versions that no snapshot can see. The oldest snapshot decides, not the oldest writer. */
+import { changesBetween, entriesFrom } from '../lib/collections/sorted-map.ts';
 import type { Key } from '../lib/transactions/keys.ts';
 import { horizon, type Store, type StoreStep, withChain } from './store.ts';
 import { retained } from './versions.ts';
@@ -9,6 +10,18 @@ export function vacuum(store: Store, { key }: { readonly key: Key }): StoreStep 
   const left = retained(chain, horizon(store));
   if (left.length === chain.length) return undefined;
   return { state: withChain(store, key, left), effects: [] };
+}
+
+/** The keys for which a step may have enabled or disabled `vacuum`. Other keys cost no time. */
+export function keysAffected(before: Store, after: Store): readonly Key[] {
+  const changes = before.chains === after.chains ? [] : changesBetween(before.chains, after.chains);
+  const keys = new Set(changes.map(([key]) => key));
+  const oldest = horizon(after);
+  for (const [ts, superseded] of entriesFrom(after.superseded, horizon(before) + 1)) {
+    if (ts > oldest) break;
+    for (const key of superseded) keys.add(key);
+  }
+  return [...keys].sort();
 }
 
 /** Drops read locks that no running transaction can conflict with.

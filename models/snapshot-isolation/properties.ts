@@ -20,7 +20,7 @@ const invariants = [
     isStore,
     (store) =>
       isSame(
-        store.multiVersionKeys,
+        new Set([...store.superseded.values()].flatMap((keys) => [...keys])),
         keysWhere(store, ({ length }) => length > 1),
       ) &&
       isSame(

@@ -93,6 +93,14 @@ function isHandedOver(step: NodeStep<Server>): boolean | string {
   return lacking === undefined || `${range.to} lacks "${lacking[0]}"`;
 }
 
+const newlyFenced = ({ before, after }: NodeStep<Server>): readonly number[] =>
+  [...after.fenced].filter((epoch) => !before.fenced.has(epoch));
+
+function knowsOfMove({ after: { map }, world }: NodeStep<Server>, epoch: number): boolean {
+  const next = serverOf(world, rangeOf(map, epoch)?.to as string);
+  return next.map.version > map.version || rangeOf(next.map, epoch)?.to === next.self;
+}
+
 /** What the next owner needed before the step, and what the step has written to the range. */
 function neededAfter(step: NodeStep<Server>, epoch: number): ReadonlyMap<string, number> {
   const { before, after } = step;
@@ -128,6 +136,11 @@ export const stepProperties: readonly StepProperty[] = [
     'Ready is sent only for a fenced range of which the next owner has every key',
     (step) => sent(step, 'Ready').length > 0,
     isHandedOver,
+  ),
+  stepProperty<Server>(
+    'a range is not fenced for a server that has not heard of the move',
+    (step) => isServer(step.node) && newlyFenced(step).length > 0,
+    (step) => newlyFenced(step).every((epoch) => knowsOfMove(step, epoch)),
   ),
   stepProperty<Server>(
     'an entry is in the backlog from its write until the next owner acknowledges that version',

@@ -33,7 +33,13 @@ export const model = defineModel({
     'Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 3',
     'Rosenkrantz, Stearns and Lewis, System Level Concurrency Control for Distributed Database Systems, ACM TODS 3(2), 1978',
   ],
-  revisions: [{ change: 'an upgrade no longer passes every request', specification: 'changed' }],
+  revisions: [
+    { change: 'an upgrade no longer passes every request', specification: 'changed' },
+    {
+      change: 'a request may pass a conflicting one that waits for its transaction',
+      specification: 'changed',
+    },
+  ],
   recorded,
   mapping,
   mappings: [

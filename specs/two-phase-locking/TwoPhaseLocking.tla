@@ -85,11 +85,17 @@ Conflict(r, s) == r.keys \cap s.keys # {} /\ "write" \in {r.mode, s.mode}
 \* An upgrade: the transaction has read the key, and now wants to write it.
 Upgrades(r) == r.mode = "write" /\ r.keys \subseteq shared[r.tx]
 
-\* It goes before the first request that waits for its transaction anyway.  If
-\* it passed all requests, a stream of upgrades could starve a scan.
+\* A request passes a conflicting one that waits for its transaction anyway:
+\* any place behind that one closes a cycle.  But a write that is no upgrade
+\* does not if the key has readers.  They could upgrade and pass in turn, and
+\* so starve a scan.
+Passes(r, s) ==
+  /\ r.tx \in Holders(s)
+  /\ Conflict(r, s)
+  /\ Upgrades(r) \/ \A u \in Tx : r.keys \cap shared[u] = {}
+
 Queued(r) ==
-  LET places == {i \in DOMAIN queue : Upgrades(r) /\ r.tx \in Holders(queue[i])}
-                  \cup {Len(queue) + 1}
+  LET places == {i \in DOMAIN queue : Passes(r, queue[i])} \cup {Len(queue) + 1}
       i == CHOOSE j \in places : \A k \in places : j <= k
   IN  SubSeq(queue, 1, i - 1) \o <<r>> \o SubSeq(queue, i, Len(queue))
 

@@ -51,3 +51,10 @@ test.each([
   const stage = new Stage().play(call('a', write('x', 'v')), ...timeouts);
   expect(stage.settle().outcomes()).toEqual([outcome]);
 });
+
+test('a scan that waits for a writer does not abort that writer at its next key', () => {
+  const stage = new Stage().play(call('a', write('x', '1'), write('y', '1')), ...turns('a', 2));
+  stage.play(call('b', scan('x', 'z')), ...turns('b', 2));
+  expect(stage.store().locks.queue).toHaveLength(1);
+  expect(stage.settle().outcomes()).toEqual(['a [null,null]', 'b [{"x":"1","y":"1"}]']);
+});

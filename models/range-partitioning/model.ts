@@ -31,6 +31,7 @@ export const model = defineModel({
       change:
         'a client sends its request before it sets its timers, and messages list keys in order',
     },
+    { change: 'an owner fences a range only after the destination has acknowledged a batch' },
   ],
   recorded,
   mapping,

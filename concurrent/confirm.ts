@@ -3,7 +3,7 @@
  * look like a bug. A start of a host from a file is slow, and shares no modules, so it is repeated less.
  */
 import { seededRandom } from '../harness/tla/modules/host.ts';
-import { type Finding, unknown } from './finding.ts';
+import { type Doubt, unknown } from './finding.ts';
 import type { Test } from './options.ts';
 import { type Report, reportUnknown, reportViolation } from './result.ts';
 import type { Campaign } from './search/campaign.ts';
@@ -69,7 +69,7 @@ export async function confirm(setting: Confirmation, first: Trial): Promise<Repo
   // A race may well need one date, such as the start of a window.
   return recording.hasOverlap
     ? { ...reportViolation(last, finding, [realDate]), shrinkRuns }
-    : reportUnknown(unknown('date', realDate), last);
+    : reportUnknown(unknown('date', 'real-date', realDate), last);
 }
 
 /** start-date.ts does this for a database. */
@@ -90,7 +90,7 @@ async function findLeak(
   { test, attempt, play }: Confirmation,
   failure: Trial,
   earlier: Trial,
-): Promise<Finding | undefined> {
+): Promise<Doubt | undefined> {
   const { objects, hasOnlyPrograms, stepCost, steps: own } = failure.recording;
   const shared = [...objects].find(([object]) => earlier.recording.objects.has(object));
   if (
@@ -99,7 +99,7 @@ async function findLeak(
     mayHaveState(shared[0])
   ) {
     const text = `${shared[1]} is the same object in every run, and one client is enough to fail. ${leakQuestion}`;
-    return unknown(notRepeatable.kind, text);
+    return unknown(notRepeatable.kind, 'not-repeatable', text);
   }
   if (test.replay !== undefined) return undefined;
   const random = seededRandom(0);

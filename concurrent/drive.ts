@@ -2,7 +2,9 @@
  * Model-based testing: plays the behaviours of a specification on an object, shortest first, and compares their states.
  * It finds steps that the code fails to take, which no check of the code's own steps can find.
  */
+
 import { printableLines } from '../harness/printable.ts';
+import { type ReasonCode, reasonLine } from '../harness/reasons.ts';
 import type { State } from '../harness/tla/spec.ts';
 import { atLeast, checkOptions, choice } from './check-options.ts';
 import { type Control, noCall, withControl } from './control/control.ts';
@@ -35,6 +37,8 @@ export interface DriveOptions {
 /** The result of `driveBySpec`. */
 export interface DriveOutcome {
   readonly verdict: 'ok' | 'violation' | 'vacuous' | 'unknown';
+  /** For `vacuous` and `unknown`: the code of the reason, from docs/reasons.md. */
+  readonly reasonCode?: ReasonCode;
   readonly runs: number;
   /** The report, unless the verdict is `ok`. */
   readonly story?: string;
@@ -84,16 +88,19 @@ export async function driveBySpec(
         return {
           verdict: 'unknown',
           runs: runsMax,
-          story: `There are more than ${runsMax} behaviours. Raise runs, or lower depth.`,
+          ...withReason(
+            'search-limit',
+            `There are more than ${runsMax} behaviours. Raise runs, or lower depth.`,
+          ),
         };
       const path = paths[runs - 1]!;
       const result = await new DriveRun(control, spec, actions).play(create, path);
-      if ('verdict' in result)
-        return {
-          verdict: result.verdict,
-          runs,
-          story: printableLines(`${describe(path)}\n\n${result.explain()}`),
-        };
+      if ('verdict' in result) {
+        const text = printableLines(`${describe(path)}\n\n${result.explain()}`);
+        return result.verdict === 'violation'
+          ? { verdict: 'violation', runs, story: text }
+          : { verdict: 'unknown', runs, ...withReason(result.reasonCode, text) };
+      }
       const key = cover === 'edges' ? spec.key(result) : undefined;
       if (
         path.moves.length === depth ||
@@ -111,8 +118,15 @@ export async function driveBySpec(
       paths.length === 1
         ? `No action of ${spec.module} is enabled in the initial state.`
         : `Never played: ${[...actions].join(', ')}. Raise depth, or remove from the driver what ${spec.module} cannot do.`;
-    return { verdict: 'vacuous', runs: paths.length, story: report };
+    return { verdict: 'vacuous', runs: paths.length, ...withReason('never-reached', report) };
   });
+}
+
+function withReason(
+  reasonCode: ReasonCode,
+  text: string,
+): Pick<DriveOutcome, 'reasonCode' | 'story'> {
+  return { reasonCode, story: `${text}\n\n${reasonLine(reasonCode)}` };
 }
 
 function describe({ moves }: Path): string {
@@ -140,8 +154,9 @@ class DriveRun {
   async play(create: CreateDriver, path: Path): Promise<readonly State[] | Finding> {
     const control = this.#control;
     control.beginRun(1, {
-      onEscape: ({ text }) => {
-        if (this.#finding?.verdict !== 'unknown') this.#finding = unknown('escape', text);
+      onEscape: ({ text, reasonCode }) => {
+        if (this.#finding?.verdict !== 'unknown')
+          this.#finding = unknown('escape', reasonCode, text);
       },
       onUncaught: (kind, error) => {
         this.#finding ??= uncaught(kind, error);
@@ -151,7 +166,7 @@ class DriveRun {
     try {
       const driver = await this.#create(create);
       if (driver === undefined)
-        return this.#finding ?? unknown('create', 'The driver was never created.');
+        return this.#finding ?? unknown('create', 'create-hangs', 'The driver was never created.');
       for (const action of Object.keys(driver.actions)) this.#actions.add(action);
       for (const { action, args } of path.moves) {
         if (typeof driver.actions[action] !== 'function')
@@ -197,7 +212,11 @@ class DriveRun {
         this.#passes.shift()?.resolve();
       }
     }
-    this.#finding ??= unknown('limit', `One action fired more than ${timersMax} timers.`);
+    this.#finding ??= unknown(
+      'limit',
+      'still-busy',
+      `One action fired more than ${timersMax} timers.`,
+    );
   }
 
   #matching(

@@ -1,9 +1,9 @@
 /** The reason why a run did not pass. */
+import type { UnknownCode } from '../harness/reasons.ts';
 import { lineOfError } from './control/source-line.ts';
 import { quoted } from './data.ts';
 
-export interface Finding {
-  readonly verdict: 'violation' | 'unknown';
+interface Found {
   /** Shrinking keeps the kind: `hang`, `not linearizable`, `unexpected error` and so on. */
   readonly kind: string;
   /** For a thrown error: its name and source line. Shrinking keeps this too. */
@@ -14,12 +14,25 @@ export interface Finding {
   explain(): string;
 }
 
-export function violation(kind: string, text: string): Finding {
+export interface Violation extends Found {
+  readonly verdict: 'violation';
+}
+
+/** Why a run proves nothing. */
+export interface Doubt extends Found {
+  readonly verdict: 'unknown';
+  readonly reasonCode: UnknownCode;
+}
+
+export type Finding = Violation | Doubt;
+
+export function violation(kind: string, text: string): Violation {
   return { verdict: 'violation', kind, explain: () => text };
 }
 
-export function unknown(kind: string, text: string): Finding {
-  return { verdict: 'unknown', kind, explain: () => text };
+/** Results have had `kind` for longer than the finer `reasonCode`. */
+export function unknown(kind: string, reasonCode: UnknownCode, text: string): Doubt {
+  return { verdict: 'unknown', kind, reasonCode, explain: () => text };
 }
 
 export function uncaught(kind: string, error: unknown): Finding {

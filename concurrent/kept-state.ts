@@ -1,6 +1,7 @@
 /** Names the state that a module keeps between runs, where it may have caused the verdict. */
 
 import { printable } from '../harness/printable.ts';
+import { reasonLine } from '../harness/reasons.ts';
 import { seededRandom } from '../harness/tla/modules/host.ts';
 import { type Variable, watchVariables } from './control/variables.ts';
 import type { Test } from './options.ts';
@@ -47,10 +48,12 @@ export async function withKeptState(
   const doubt = `${text} An earlier run may have caused this failure. To find out, run only its replay in a new process.`;
   if (!result.kind?.startsWith('hang')) return { ...result, story: `${result.story}\n\n${doubt}` };
   const { runs, steps, story } = result;
+  const { kind, reasonCode } = notRepeatable;
   return {
     verdict: 'unknown',
-    kind: notRepeatable.kind,
-    story: `${doubt}\n\n${story}`,
+    reasonCode,
+    kind,
+    story: [doubt, story, reasonLine(reasonCode)].join('\n\n'),
     runs,
     steps,
   };

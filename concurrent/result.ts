@@ -1,6 +1,9 @@
 /** The result of a check, and the reports in it. */
+
 import { printable, printableLines } from '../harness/printable.ts';
-import type { Finding } from './finding.ts';
+import { type ReasonCode, reasonLine } from '../harness/reasons.ts';
+import type { Gap } from './accounts.ts';
+import type { Doubt, Finding } from './finding.ts';
 import type { Recording, Row } from './run/recording.ts';
 import { toToken } from './search/token.ts';
 import type { Trial } from './search/trial.ts';
@@ -11,6 +14,8 @@ import { table } from './table.ts';
 export interface Result {
   /** `vacuous`: the runs tested too little. `unknown`: something was not under control, or a limit was reached. */
   readonly verdict: 'ok' | 'violation' | 'vacuous' | 'unknown';
+  /** For `vacuous` and `unknown`: the code of the reason, from docs/reasons.md. */
+  readonly reasonCode?: ReasonCode;
   /** The runs of the search, and their steps. Shrinking and confirmation are not counted. */
   readonly runs: number;
   readonly steps: number;
@@ -81,13 +86,23 @@ export function reportViolation(
   };
 }
 
-export function reportUnknown(reason: Finding, trial?: Trial): Report {
+export function reportUnknown(reason: Doubt, trial?: Trial): Report {
   trial?.recording.printLogs();
   const parts = [reason.explain()];
   if (trial !== undefined && trial.recording.rows.length > 0)
     parts.push(table(trial.recording.rows));
   if (trial?.finding?.verdict === 'violation') parts.push(trial.finding.explain());
-  return { verdict: 'unknown', story: printableLines(parts.join('\n\n')), kind: reason.kind };
+  const { kind, reasonCode } = reason;
+  const report = printableLines([...parts, reasonLine(reasonCode)].join('\n\n'));
+  return { verdict: 'unknown', reasonCode, story: report, kind };
+}
+
+/** The first gap gives the result its code. */
+export function reportVacuous(gaps: readonly [Gap, ...Gap[]]): Report {
+  const texts = gaps.map(({ text }) => printable(text));
+  const reasons = [...new Set(gaps.map(({ reasonCode }) => reasonCode))].map(reasonLine);
+  const report = [...texts, '', ...reasons].join('\n');
+  return { verdict: 'vacuous', reasonCode: gaps[0].reasonCode, story: report };
 }
 
 /** The limit on the branches that a remark lists. */

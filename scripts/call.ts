@@ -8,7 +8,7 @@ import { type ClusterFile, isClusterProcessAlive } from './cluster/data-folder.t
 import { clusterToCall } from './cluster/default-folder.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
-import { bracket, command, plain, print, printJson } from './command/output.ts';
+import { bracket, command, plain, print, printJson, printReason } from './command/output.ts';
 
 export interface CallOptions {
   readonly data?: string;
@@ -70,8 +70,12 @@ function printAnswer(answer: Answer, json: boolean | undefined): number {
   const outcome = answer.outcome as Outcome;
   const verdict = outcome.type === 'ok' ? 'ok' : 'unknown';
   const exitCode = exitCodes[verdict];
-  if (json === true) printJson({ verdict, exitCode, node, outcome });
-  else print(wordsFor(outcome));
+  const reasonCode = verdict === 'ok' ? undefined : 'call-failed';
+  if (json === true) printJson({ verdict, reasonCode, exitCode, node, outcome });
+  else {
+    print(wordsFor(outcome));
+    printReason(reasonCode);
+  }
   return exitCode;
 }
 

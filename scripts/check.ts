@@ -2,6 +2,7 @@
  * `lockstep check`: runs the model checker on a .tla file, a Toolbox model, or every configuration
  * of a protocol.
  */
+
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import {
@@ -19,8 +20,9 @@ import { watch } from './check/watch.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
-import { colors, command, plain, plural, print, printJson } from './command/output.ts';
+import { colors, command, plain, plural, print, printJson, printReason } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { reasonOfChecks } from './command/reason-codes.ts';
 import { searchLine } from './command/search-line.ts';
 import { exitCodeOfCheck, reported, verdictOf } from './command/verdict-codes.ts';
 import { runEngine } from './engine/engine.ts';
@@ -96,14 +98,20 @@ export async function check(
     break;
   }
   if (options.update === true) return update(argument, results, options);
+  const verdict = verdictOf(exitCode) === 'error' ? 'error' : verdictOfChecks(results);
+  const reasonCode = reasonOfChecks(verdict, results);
   if (options.json === true)
     printJson({
-      verdict: verdictOf(exitCode) === 'error' ? 'error' : verdictOfChecks(results),
+      verdict,
+      reasonCode,
       exitCode,
       results: results.map(reported),
       ...(remarks.length === 0 ? {} : { remarks }),
     });
-  else if (failed !== undefined) print(reproduce(failed));
+  else if (failed !== undefined) {
+    printReason(reasonCode);
+    print(reproduce(failed));
+  }
   return exitCode;
 }
 
@@ -116,9 +124,11 @@ async function update(
   const updated = await updateExpected(await locateModel(argument), results);
   const left = results.find((each) => !isAsExpected(each) && !updated.includes(each.config));
   const exitCode = left === undefined ? exitCodes.ok : exitCodeOfCheck(left);
+  const verdict = left === undefined ? 'ok' : verdictOfChecks(results);
   if (json === true)
     printJson({
-      verdict: left === undefined ? 'ok' : verdictOfChecks(results),
+      verdict,
+      reasonCode: reasonOfChecks(verdict, results),
       exitCode,
       results,
       updated,

@@ -12,8 +12,9 @@ import {
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
-import { bracket, plain, plural, print, printJson } from './command/output.ts';
+import { bracket, plain, plural, print, printJson, printReason } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { reasonOfPart } from './command/reason-codes.ts';
 import { locateTest } from './fuzz/async-test.ts';
 import {
   newestCampaign,
@@ -93,6 +94,7 @@ export async function fuzz(name: string, options: FuzzCommandOptions): Promise<n
     return exitCode;
   }
   for (const text of resultLines(result, options)) print(text);
+  printReason(result.reasonCode);
   const again = reproducePart('fuzz', name, result, { seconds, events, jobs, corpus });
   const isOfShard = options.shard !== undefined && result.failure === undefined;
   if (again !== undefined)
@@ -123,6 +125,7 @@ async function merge(name: string, options: FuzzCommandOptions): Promise<number>
   }
   print(`seed ${campaign.seed}, ${plural(campaign.shards, 'shard')}`);
   for (const text of resultLines(result, options)) print(text);
+  printReason(result.reasonCode);
   const again = result.failure && reproducePart('fuzz', name, result);
   if (again !== undefined) print(again);
   return exitCode;
@@ -134,7 +137,10 @@ function concluded(found: FuzzResult, gaps: readonly string[], isInterrupted: bo
     isComplete: gaps.length === 0,
     isInterrupted,
   });
-  return { result: { ...found, verdict, shortfalls: [...found.shortfalls, ...gaps] }, exitCode };
+  const isCutShort = verdict === 'unknown' && gaps.length > 0;
+  const reasonCode = isCutShort ? ('interrupted' as const) : reasonOfPart('fuzz', found);
+  const shortfalls = [...found.shortfalls, ...gaps];
+  return { result: { ...found, verdict, reasonCode, shortfalls }, exitCode };
 }
 
 function resultLines(result: FuzzResult, { details }: FailureFlags): readonly string[] {

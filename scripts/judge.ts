@@ -1,7 +1,8 @@
 /** `lockstep judge`: reads a recorded history, and prints its verdict or converts it to another format. */
 
+import { codeFor } from '../harness/reasons.ts';
 import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts';
-import { bracket, command, plain, print, printJson } from './command/output.ts';
+import { bracket, command, plain, print, printJson, printReason } from './command/output.ts';
 import { violationPage } from './command/output-kinds.ts';
 import { refuseForeign } from './command/owned-path.ts';
 import { writePage } from './command/page-file.ts';
@@ -30,15 +31,18 @@ export async function judge(words: readonly string[], options: JudgeOptions): Pr
   const report = withGaps(await checkHistory(source, options), gaps);
   const { verdict } = report;
   const exitCode = exitCodeOf(verdict);
+  const unknown = gaps.length > 0 ? 'history-gaps' : 'undecided-history';
+  const reasonCode = codeFor(verdict, { unknown, vacuous: 'weak-history' });
   const { html, format } = options;
   if (html !== undefined) writePage(html, historyPage(report, source, format));
   if (options.json === true) {
-    printJson({ verdict, exitCode, ...report.data() });
+    printJson({ verdict, reasonCode, exitCode, ...report.data() });
     return exitCode;
   }
   for (const line of accountLines(report)) print(line);
   for (const line of report.explanation()) print(plain(line));
   print(`${bracket(verdict)} ${report.summary}`);
+  printReason(reasonCode);
   if (html !== undefined) print(html);
   if (verdict !== 'ok') print(command('npx', 'lockstep', 'judge', ...words, ...report.flags));
   return exitCode;

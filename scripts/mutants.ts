@@ -2,9 +2,11 @@
  * `lockstep mutants`: applies each named mutant to the code and the specification, and checks that
  * it is killed.
  */
+
 import { strictly } from '../harness/conformance/api.ts';
-import { bracket, print, printJson } from './command/output.ts';
+import { bracket, print, printJson, printReason } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { reasonOfPart } from './command/reason-codes.ts';
 import { exitCodeOf } from './command/verdict-codes.ts';
 import { locateModel } from './models/located-model.ts';
 import { recorderOf } from './models/recorded-file.ts';
@@ -29,14 +31,16 @@ export async function mutants(name: string, options: MutantsCommandOptions): Pro
   );
   if (result.verdict !== 'unknown') record?.({ mutants: Object.fromEntries(hints) });
   const exitCode = exitCodeOf(result.verdict);
+  const reasonCode = reasonOfPart('mutants', result);
   if (json === true) {
-    printJson({ ...result, exitCode });
+    printJson({ ...result, reasonCode, exitCode });
     return exitCode;
   }
   print(mutantTable(result.mutants));
   print();
   for (const text of partLines('mutants', result)) print(text);
   print(bracket(result.verdict));
+  printReason(reasonCode);
   const again = reproducePart('mutants', name, result, { seed });
   if (again !== undefined) print(again);
   return exitCode;

@@ -11,7 +11,6 @@ import { textOf } from '../harness/files.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { print, printJson } from './command/output.ts';
 import { editFile } from './command/owned-path.ts';
-import { verdictOf } from './command/verdict-codes.ts';
 import { loadModel } from './models/load-model.ts';
 import { commandList, optionTables } from './readme/command-tables.ts';
 import {
@@ -22,6 +21,7 @@ import {
   resultsFile,
 } from './readme/data-files.ts';
 import { guarantees } from './readme/guarantees.ts';
+import { reasonSections } from './readme/reason-tables.ts';
 import {
   bookTable,
   inBookOrder,
@@ -50,6 +50,7 @@ export async function readme(program: Command, { check, json }: ReadmeOptions): 
     ...page('docs/commands.md', { commands: commandList(program) }),
     ...page('docs/options.md', { options: optionTables(program) }),
     ...page('docs/fields.md', { fields: fieldTables() }),
+    ...page('docs/reasons.md', { reasons: reasonSections() }),
     ...page('docs/book.md', { book: bookTable(book) }),
     ...page('docs/protocols.md', {
       protocols: protocolList(models, guarantees),
@@ -69,9 +70,10 @@ export async function readme(program: Command, { check, json }: ReadmeOptions): 
     !isStale ? 'up to date' : check === true ? 'out of date' : 'written';
   const files = pages.map(({ file, isStale }) => ({ file, state: stateOf(isStale) }));
   const exitCode = check === true && stale.length > 0 ? exitCodes.disagreement : exitCodes.ok;
+  const verdict = exitCode === exitCodes.ok ? 'ok' : 'violation';
   // `file` and `state` predate `files`; `state` now summarises all files.
   const summary = { file: 'README.md', state: stateOf(stale.length > 0), files };
-  if (json === true) printJson({ verdict: verdictOf(exitCode), exitCode, ...summary });
+  if (json === true) printJson({ verdict, exitCode, ...summary });
   else for (const { file, state } of files) print(`${file} is ${state}`);
   return exitCode;
 }

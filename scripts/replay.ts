@@ -18,11 +18,21 @@ import {
   variationLines,
 } from '../harness/conformance/api.ts';
 import { printable } from '../harness/printable.ts';
+import { codeFor } from '../harness/reasons.ts';
 import type { Event } from '../harness/simulation/api.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
-import { bracket, command, count, plain, plural, print, printJson } from './command/output.ts';
+import {
+  bracket,
+  command,
+  count,
+  plain,
+  plural,
+  print,
+  printJson,
+  printReason,
+} from './command/output.ts';
 import { diagramFile, recordedTrace } from './command/output-kinds.ts';
 import { refuseForeign, writeOwned } from './command/owned-path.ts';
 import { progressUnless } from './command/progress.ts';
@@ -154,11 +164,20 @@ async function replayList(
     ? {}
     : await withSpec(model, (spec) => accountsOfEvents(model, spec, events));
   const verdict = failure ? 'violation' : unjudged === undefined ? passed : 'unknown';
+  const reasonCode = codeFor(verdict, { unknown: 'undecided-history', vacuous: 'events-skipped' });
   const backup = options.upgrade && older && file ? saveUpgraded(file, run, older) : undefined;
   if (json === true) {
     const found = failure === undefined ? { failureOfWholeList, accounts, unjudged } : { failure };
     const counts = { events: events.length, ignored: left.length, leftOut: left };
-    printJson({ verdict, exitCode: exitCodeOf(verdict), ...counts, older, backup, ...found });
+    printJson({
+      verdict,
+      reasonCode,
+      exitCode: exitCodeOf(verdict),
+      ...counts,
+      older,
+      backup,
+      ...found,
+    });
   } else if (options.mermaid !== true) {
     for (const line of older ? olderListLines(older, backup) : []) print(plain(line));
     for (const line of leftOutLines(left, events.length)) print(line);
@@ -176,6 +195,7 @@ async function replayList(
     print(
       `${bracket(verdict)}${isPart ? ` ${happened}` : ''}${isBrief ? `  ${detailsHint}` : note}`,
     );
+    printReason(reasonCode);
     if (failure !== undefined)
       print(
         shrinks ? reproduceFailure(name, failure) : lockstep(['replay', name], { file, token }),

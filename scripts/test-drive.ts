@@ -16,9 +16,11 @@ import {
   plural,
   print,
   printJson,
+  printReason,
   table,
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { reasonOfTestDrive } from './command/reason-codes.ts';
 import { exitCodeOf } from './command/verdict-codes.ts';
 import { type LocatedModel, locateModel } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
@@ -124,8 +126,9 @@ function resultOf(rounds: readonly Round[], networkFaults: FaultCounts): Result 
 
 function printResult(model: LocatedModel, result: Result, json: boolean | undefined): number {
   const exitCode = exitCodeOf(result.verdict);
+  const reasonCode = reasonOfTestDrive(result.verdict);
   if (json === true) {
-    printJson({ ...result, exitCode });
+    printJson({ ...result, reasonCode, exitCode });
     return exitCode;
   }
   const { faults, rounds, steps, words, file = '' } = result;
@@ -147,6 +150,7 @@ function printResult(model: LocatedModel, result: Result, json: boolean | undefi
   print(table([{ title: plain(model.name) }, { title: '' }], rows));
   if (words !== undefined) print(`\n${plain(words)}\n`);
   print(`${bracket(result.verdict)} the client history is in ${file}`);
+  printReason(reasonCode);
   if (model.object !== undefined && result.verdict !== 'ok')
     print(command('npx', 'lockstep', 'judge', file, '--object', modelPath(model)));
   return exitCode;

@@ -23,9 +23,11 @@ import {
   plain,
   print,
   printJson,
+  printReason,
   table,
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { reasonOfChecks } from './command/reason-codes.ts';
 import { searchLine } from './command/search-line.ts';
 import { exitCodeOfCheck, reported, verdictOf } from './command/verdict-codes.ts';
 import { type EngineInput, inputOfFiles, runFile } from './engine/engine.ts';
@@ -106,11 +108,17 @@ export async function tlc(argument: string, options: TlcCommandOptions): Promise
     if (options.json !== true) printComparison(comparison, targets.length === 1);
   }
   const exitCode = exitCodeOfAll(comparisons);
+  const verdict = verdictOf(exitCode);
+  const reasonCode = reasonOfChecks(
+    verdict,
+    comparisons.map((one) => one.tlc),
+  );
   if (options.json === true) {
-    printJson({ verdict: verdictOf(exitCode), exitCode, jar, results: comparisons.map(toJson) });
+    printJson({ verdict, reasonCode, exitCode, jar, results: comparisons.map(toJson) });
     return exitCode;
   }
   printSummary(comparisons);
+  printReason(reasonCode);
   if (exitCode !== exitCodes.ok) print(reproduce(comparisons, argument, common.repeated));
   return exitCode;
 }

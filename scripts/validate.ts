@@ -2,6 +2,7 @@
 
 import type { OnProgress } from '../harness/conformance/api.ts';
 import { ScratchFile } from '../harness/files.ts';
+import { codeFor, type ReasonCode } from '../harness/reasons.ts';
 import {
   emitTrace,
   type OpenedTrace,
@@ -22,6 +23,7 @@ import {
   plural,
   print,
   printJson,
+  printReason,
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
 import { exitCodeOf } from './command/verdict-codes.ts';
@@ -108,7 +110,7 @@ export async function validate(
       scratch.close();
     });
   const exitCode = exitCodeOf(result.verdict);
-  if (json === true) printJson({ ...result, exitCode });
+  if (json === true) printJson({ ...result, reasonCode: reasonOf(result), exitCode });
   else printResult(result, again);
   return exitCode;
 }
@@ -149,6 +151,13 @@ function watchingMemory(onProgress: OnProgress): OnProgress {
   };
 }
 
+function reasonOf({
+  verdict,
+  reasonCode = 'doubtful-trace',
+}: ValidateResult): ReasonCode | undefined {
+  return codeFor(verdict, { unknown: reasonCode, vacuous: 'empty-trace' });
+}
+
 function asUsage(error: unknown): never {
   throw error instanceof TraceError ? new CommandError(exitCodes.usage, error.message) : error;
 }
@@ -172,6 +181,7 @@ function printResult(result: Validated, again: string): void {
   if (error !== undefined) print(colors.yellow(plain(error)));
   const unchecked = result.verdict === 'ok' ? result.unchecked.join(', ') : '';
   print(`${bracket(result.verdict)}${unchecked && ` not checked: ${plain(unchecked)}`}`);
+  printReason(reasonOf(result));
   if (result.verdict !== 'ok') print(again);
   if (result.emitted === undefined) return;
   print(command('npx', 'lockstep', 'check', result.emitted));

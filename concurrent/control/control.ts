@@ -192,7 +192,7 @@ export class Control {
     if (this.owner === undefined || this.owner.process?.isAlive === false) return;
     const where = sourceLine(this.outside(stackFrames), true);
     const text = `${type} of an earlier run or of a crashed host is used at ${where}. Create clients and pools in create or in the host's function, not in a module.`;
-    this.#listener?.onEscape({ type, text, isFatal: true });
+    this.#listener?.onEscape({ type, text, reasonCode: 'outside-work', isFatal: true });
   }
 
   /** Waits in real time until the condition holds. Returns false after `millisMax`. */
@@ -227,7 +227,7 @@ export class Control {
     if (!this.imports.isIdle) {
       const text =
         'A dynamic import did not finish. If the module awaits I/O or a timer, import it before the check.';
-      this.#listener?.onEscape({ type: 'import', text, isFatal: true });
+      this.#listener?.onEscape({ type: 'import', text, reasonCode: 'outside-work', isFatal: true });
     }
     this.imports.end();
     for (const work of this.#computations.splice(0)) (await work)();

@@ -2,10 +2,12 @@
  * Detects asynchronous work that the scheduler does not control: real I/O, threads and real timers. Every run is watched,
  * because I/O on a rare path would otherwise give a false `ok`, or look like a hang.
  */
+
 import { AsyncResource, createHook } from 'node:async_hooks';
 import { Socket as DatagramSocket } from 'node:dgram';
 import { Socket } from 'node:net';
 import { MessagePort } from 'node:worker_threads';
+import type { UnknownCode } from '../../harness/reasons.ts';
 import { isInSqlite, sqliteAdvice } from '../services/databases/sqlite.ts';
 import { around } from './globals.ts';
 import { realProcess } from './real-process.ts';
@@ -16,6 +18,7 @@ export interface Escape {
   readonly type: string;
   /** The explanation for the report. */
   readonly text: string;
+  readonly reasonCode: UnknownCode;
   /** Set for a request that calls back exactly once, unlike a connection. */
   readonly requestId?: number;
   /** Not even `create` may do this. */
@@ -60,6 +63,8 @@ function isSynchronous(frames: readonly string[]): boolean {
 const isHttp2 = (frames: readonly string[]): boolean =>
   frames.some((frame) => frame.includes('node:internal/http2'));
 
+const isTimer = (type: string): boolean => type === 'Timeout' || type === 'Immediate';
+
 function describe(type: string, frames: readonly string[]): string {
   const where = sourceLine(frames, true) ?? 'an unknown line';
   if (isHttp2(frames))
@@ -68,7 +73,7 @@ function describe(type: string, frames: readonly string[]): string {
     return `SQLite is not simulated, at ${where}. ${sqliteAdvice}`;
   if (type === 'ELDHISTOGRAM')
     return `monitorEventLoopDelay measures real time, at ${where}. Switch it off in the test.`;
-  if (type !== 'Timeout' && type !== 'Immediate')
+  if (!isTimer(type))
     return `Real I/O is not under control: ${type} at ${where}. Use env.host or env.database and open connections in create, or pass it through env.wrap with { real: true }.${/TCP|socket/.test(type) ? ` ${otherServers}` : ''}`;
   return (
     `A real timer is not under control: ${type} at ${where}. If that module saves the timer function when it is imported, ` +
@@ -105,6 +110,7 @@ export function watchEscapes({
       onEscape({
         type,
         text: describe(type, frames),
+        reasonCode: isTimer(type) ? 'real-timer' : 'real-io',
         isFatal: type === 'JSSTREAM' && isHttp2(frames),
         ...(isRequest ? { requestId: id } : {}),
       });
@@ -114,7 +120,8 @@ export function watchEscapes({
   const watch = (owner: object, key: string, type: string) =>
     around(owner, key, (original) => {
       const frames = isUnderTest() ? outside(stackFrames) : undefined;
-      if (frames && !isImport(frames)) onEscape({ type, text: describe(type, frames) });
+      if (frames && !isImport(frames))
+        onEscape({ type, text: describe(type, frames), reasonCode: 'real-io' });
       return original();
     });
   const restorers = [

@@ -3,8 +3,10 @@
  * runs then, not even the test runner's timeout. A second thread counts the processor time of the current turn, and
  * interrupts the main thread through the inspector. The loop cannot be unwound safely, so the process ends.
  */
+
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker } from 'node:worker_threads';
+import { reasonLine } from '../../harness/reasons.ts';
 import { realProcess } from './real-process.ts';
 import { sourceLine } from './source-line.ts';
 
@@ -66,11 +68,10 @@ export function watchTurns(
   start();
   Reflect.set(realProcess, Symbol.for(reportKey), () => {
     const headline = `[unknown] One turn has used ${millisMax} ms of processor time, and is at ${sourceLine() ?? 'an unknown line'}.`;
-    const advice =
-      'The process ends, because a loop cannot be stopped. If the code is only slow, raise timeoutMillis.';
+    const advice = 'The process ends, because a loop cannot be stopped.';
     // Inside the run, the text would be held back as a log, and a host may signal no real process.
     control.outside(() => {
-      writeSync(2, `${headline}\n${advice}\n\n${describe()}\n`);
+      writeSync(2, `${headline}\n${advice}\n\n${describe()}\n\n${reasonLine('endless-turn')}\n`);
       // Test runners replace `process.exit`.
       realProcess.kill(pid, 'SIGKILL');
     });

@@ -163,7 +163,7 @@ export class ObservationChecker {
     const outcome = this.#validate(events, places);
     if (isAccepted(outcome))
       return { ...outcome, assumptions: this.#assumptionsOf(outcome, events) };
-    if (outcome.error !== undefined && /^the time limit|states match/.test(outcome.error))
+    if (outcome.reasonCode === 'trace-limit')
       return { ...outcome, advice: this.#adviceOnLimit(places) };
     const { line } = outcome.failure ?? outcome.suspect ?? {};
     const at = events.findLastIndex((event) => event.line === line);
@@ -175,7 +175,9 @@ export class ObservationChecker {
         places,
       ),
     );
-    return typeof error === 'string' ? { ...outcome, error } : outcome;
+    return typeof error === 'string'
+      ? { ...outcome, error, reasonCode: 'observe-mismatch' }
+      : outcome;
   }
 
   /** Some of the states that may follow these events. */
@@ -273,6 +275,7 @@ export class ObservationChecker {
     if (variables !== '' && !isNamed && passes(changesOf(run.partialObservations)))
       run.suspicion ??= unknown(
         'spec',
+        'observe-mismatch',
         `Where observe returned undefined for ${variables}, the last value was assumed, and the run passes with another. If a crash loses that value, or undefined means nobody, return a value for it, as in app?.role ?? 'None'.`,
       );
     const turns = atEndsOfTurns(changesOf(run.observations));
@@ -309,7 +312,9 @@ export class ObservationChecker {
       ]
         .filter(Boolean)
         .join('\n\n');
-    const verdict = isCertain ? 'violation' : 'unknown';
-    return { verdict, kind: 'spec', explain, ...(found && { line: found.line }) };
+    const finding = { kind: 'spec', explain, ...(found && { line: found.line }) };
+    return isCertain
+      ? { ...finding, verdict: 'violation' }
+      : { ...finding, verdict: 'unknown', reasonCode: outcome.reasonCode ?? 'spec-error' };
   }
 }

@@ -139,7 +139,8 @@ export class Serial {
       if (orders.length >= ordersMax)
         return unknown(
           'limit',
-          `A run has more than ${ordersMax} serial orders. Use fewer clients or calls.`,
+          'history-too-large',
+          `A run has more than ${ordersMax} serial orders.`,
         );
       for (const order of orders) {
         const { finding } = await this.#observe(actual, order, timing);
@@ -152,6 +153,7 @@ export class Serial {
     if (!isSteady)
       return unknown(
         'not repeatable',
+        'serial-undecided',
         "The same calls, one at a time, give different results or data, so 'serial' cannot check them. Use atEnd.",
       );
     const nearest = await this.#closest(actual, tried);
@@ -159,6 +161,7 @@ export class Serial {
       if (await this.#dependsOnTime(actual, order))
         return unknown(
           'limit',
+          'serial-undecided',
           `The results depend on time, and 'serial' cannot tell when ${
             actual.hasDelayed
               ? 'a delayed call took effect. Set earlyTimersMax: 0.'

@@ -65,8 +65,9 @@ export async function openTraceChecker(
       );
     const found = observations ? observations.check(recording) : checkActions(recording);
     if (!isSampled || found?.verdict !== 'violation') return found;
-    const doubt = `${spec.module} makes a random choice, and another outcome may explain this run. Choose with \\E instead.`;
-    return { ...found, verdict: 'unknown', explain: () => `${doubt}\n\n${found.explain()}` };
+    const doubt = `${spec.module} makes a random choice, and another outcome may explain this run.`;
+    const explain = (): string => `${doubt}\n\n${found.explain()}`;
+    return { ...found, verdict: 'unknown', reasonCode: 'random-spec', explain };
   };
 }
 
@@ -75,9 +76,11 @@ function actionChecker(spec: Spec, header: string, seconds: number): TraceChecke
   return ({ trace: lines }) => {
     const text = [header, ...lines].join('\n');
     if (accepted.has(text)) return undefined;
-    const { failure, error } = validate(spec, readTrace(text, spec, 'steps'), { seconds });
-    if (error !== undefined) return unknown('spec', error);
-    if (failure?.kind === 'evaluation') return unknown('spec', failure.story);
+    const { failure, error, reasonCode } = validate(spec, readTrace(text, spec, 'steps'), {
+      seconds,
+    });
+    if (error !== undefined) return unknown('spec', reasonCode ?? 'spec-error', error);
+    if (failure?.kind === 'evaluation') return unknown('spec', 'spec-error', failure.story);
     if (failure !== undefined) return { ...violation('spec', failure.story), line: failure.line };
     if (accepted.size < acceptedMax) accepted.add(text);
     return undefined;

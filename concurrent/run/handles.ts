@@ -209,6 +209,10 @@ export class Handles {
     const recording = this.#recording;
     if (recording.isClosed || recording.doubt !== undefined) return;
     const where = sourceLine();
-    recording.doubt = unknown('not scheduled', where === undefined ? text : `${where}: ${text}`);
+    recording.doubt = unknown(
+      'not scheduled',
+      'not-scheduled',
+      where === undefined ? text : `${where}: ${text}`,
+    );
   }
 }

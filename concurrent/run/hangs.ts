@@ -42,7 +42,7 @@ export async function confirmHang(parts: RunParts, wait: Wait): Promise<void> {
         ? 'or state with recoveryMillis how long it may take, which makes a longer wait a violation'
         : 'unless this is an endless loop';
     const text = `${missing} in ${quietSteps} steps, and the code is still busy.${time} Raise stepsMax, ${advice}.`;
-    recording.limit = unknown('limit', text);
+    recording.limit = unknown('limit', 'still-busy', text);
     return;
   }
   const before = progress();
@@ -50,5 +50,5 @@ export async function confirmHang(parts: RunParts, wait: Wait): Promise<void> {
   const text =
     'A call waited for something that is not under control, such as a promise or a timer from before the check.';
   if (recording.isDetailed && (await control.waitUntil(hasNews, lingerMillis)))
-    recording.finding ??= unknown('escape', text);
+    recording.finding ??= unknown('escape', 'outside-work', text);
 }

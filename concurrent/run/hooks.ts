@@ -35,7 +35,7 @@ export class Hooks {
     if (this.#allowIo !== undefined && !found.isFatal) return this.#allowIo(found);
     // The callbacks of a connection that `create` opened run in the context of `create`.
     if (control.owner === noCall && real.isInFlight) return;
-    recording.overrule(unknown('escape', found.text));
+    recording.overrule(unknown('escape', found.reasonCode, found.text));
   }
 
   call(hook: () => unknown, onEnd?: () => void): Task {

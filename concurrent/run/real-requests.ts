@@ -101,7 +101,7 @@ export class RealRequests {
       },
       (error) => {
         answer = true;
-        this.#fail(unknown('real client', `isBlocked threw ${errorText(error)}`));
+        this.#fail(unknown('real client', 'server-failed', `isBlocked threw ${errorText(error)}`));
       },
     );
     await this.#control.waitUntil(() => answer !== undefined, deadline - performance.now());
@@ -113,6 +113,6 @@ export class RealRequests {
     const requests = this.#open().map(({ request }) => request.describe());
     this.#entries = [];
     const text = `No answer from the real client in ${this.#timeoutMillis} ms: ${requests.join(', ')}. ${advice}`;
-    this.#fail(unknown('real client', text));
+    this.#fail(unknown('real client', 'server-failed', text));
   }
 }

@@ -113,7 +113,7 @@ export class Requests {
       apply: (_, self, args) => send(name, (target as AnyFunction).bind(self), args, options),
       construct: () => {
         const text = `new ${name}() is not scheduled. Wrap a function that creates and uses the instance.`;
-        this.#parts.recording.overrule(unknown('not scheduled', text));
+        this.#parts.recording.overrule(unknown('not scheduled', 'not-scheduled', text));
         throw new Error(text);
       },
       getPrototypeOf: () => Reflect.getPrototypeOf(target),
@@ -181,7 +181,7 @@ export class Requests {
     const { control, recording } = this.#parts;
     if (control.owner !== undefined) return control.owner;
     const text = `${name} was called at ${sourceLine()} by a callback that is not under control, such as an event of a real client.`;
-    recording.fail(unknown('escape', text));
+    recording.fail(unknown('escape', 'outside-work', text));
     return noCall;
   }
 
@@ -254,7 +254,7 @@ export class Requests {
       `A wrapped method returns a promise, but ${missing.where ?? 'the code'} takes the result of ${name} without await and ${use}. ` +
       'Builders, iterators and streams are not under control: wrap a function of your own that does the whole chain.';
     const { recording } = this.#parts;
-    recording.finding = unknown('not scheduled', text);
+    recording.finding = unknown('not scheduled', 'not-scheduled', text);
     recording.isClosed = true;
   }
 

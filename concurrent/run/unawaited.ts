@@ -22,5 +22,5 @@ export async function examineRequests(
   const { name, where } = request;
   const text = `${name} returns a value at once, but through env.wrap the code got a promise${where ? `, at ${where}` : ''}, and never awaited it. Keep a synchronous method out of env.wrap, or declare it async.`;
   recording.remarks.push(text);
-  recording.suspicion ??= unknown('not scheduled', text);
+  recording.suspicion ??= unknown('not scheduled', 'not-scheduled', text);
 }

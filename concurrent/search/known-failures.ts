@@ -1,5 +1,5 @@
 /** The option `knownFailures`. The search goes on after such a failure, but a check that has had one is never `ok`. */
-import { type Finding, unknown } from '../finding.ts';
+import { type Doubt, unknown } from '../finding.ts';
 import type { Trial } from './trial.ts';
 
 /** Turns a violation that matches into a doubt. The run for a report keeps its violation, whose text has further lines. */
@@ -13,9 +13,10 @@ export function withoutKnown(trial: Trial, pattern: RegExp | undefined): Trial {
   return { ...trial, finding: undefined };
 }
 
-function skipped(text: string): Finding {
+function skipped(text: string): Doubt {
   return unknown(
     'known failure',
+    'known-failures',
     `The only failures match knownFailures. Each ended its run, and may hide another. The first was:\n\n${text}`,
   );
 }

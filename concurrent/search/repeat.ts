@@ -1,5 +1,5 @@
 /** Repeats runs. One that differs depends on something other than its calls and its schedule. */
-import type { Finding } from '../finding.ts';
+import type { Doubt } from '../finding.ts';
 import { planChooser } from './choosers.ts';
 import { type Attempt, differenceOf, fingerprint, planOf, type Trial } from './trial.ts';
 
@@ -18,7 +18,7 @@ export async function repeat(attempt: Attempt, trial: Trial, isDetailed = false)
 export async function repeatAll(
   attempt: Attempt,
   trials: readonly Trial[],
-): Promise<Finding | undefined> {
+): Promise<Doubt | undefined> {
   for (const trial of trials) {
     const again = await repeat(attempt, trial);
     if (fingerprint(again) !== fingerprint(trial)) return differenceOf(trial, again);

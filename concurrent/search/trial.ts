@@ -1,6 +1,6 @@
 /** A run together with its verdict, and whether two runs are the same. */
 import { contentKey } from '../../harness/consistency/plain.ts';
-import { type Finding, unknown } from '../finding.ts';
+import { type Doubt, type Finding, unknown } from '../finding.ts';
 import type { Chooser, Program, Step } from '../run/events.ts';
 import type { Recording } from '../run/recording.ts';
 
@@ -41,6 +41,7 @@ export function fingerprint({
 export const leakQuestion = 'Is state kept outside of create, such as in a module or on a server?';
 export const notRepeatable = unknown(
   'not repeatable',
+  'not-repeatable',
   `The same calls and schedule gave a different run. ${leakQuestion}`,
 );
 
@@ -48,7 +49,7 @@ export const notRepeatable = unknown(
 const withoutIds = (text: string): string => text.replace(/[\da-f]{8}-[\da-f-]{4,}/g, '');
 
 /** `notRepeatable`, with the first rows that differ. */
-export function differenceOf(one: Trial, other: Trial): Finding {
+export function differenceOf(one: Trial, other: Trial): Doubt {
   if (other.finding?.verdict === 'unknown' && other.recording.isOverruled) return other.finding;
   const [first = [], second = []] = [one, other].map(({ recording }) => [
     ...recording.rows.map((row) => row.text().trim()),
@@ -58,6 +59,7 @@ export function differenceOf(one: Trial, other: Trial): Finding {
   if (at < 0) return notRepeatable;
   return unknown(
     notRepeatable.kind,
+    'not-repeatable',
     `${notRepeatable.explain()}\nThe first difference:\n  ${first[at]}\n  ${second[at]}`,
   );
 }

@@ -226,6 +226,7 @@ export class FileRaces implements Watcher {
         .map(describe);
       this.#world.parts.recording.doubt ??= unknown(
         'not simulated',
+        'indivisible-step',
         `The host ${this.#world.process.machine.name} could use ${excerpt(basename(shared.path))} between two synchronous calls of ${process!.machine.name}, ${first} and ${second}. ` +
           `Lockstep cannot run that order. ${/^(copyFile|cp)$/.test(conflict.name) ? 'Copy to a new name and rename it' : 'Use node:fs/promises there'}, or hold a lock around both.`,
       );

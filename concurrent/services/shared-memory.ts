@@ -104,7 +104,8 @@ export class SharedMemory {
     if (this.#isFound) return;
     this.#isFound = true;
     const { recording } = this.#world.parts;
-    if (this.#earlier.has(text)) recording.doubt ??= unknown('shared memory', `${text} ${advice}`);
+    if (this.#earlier.has(text))
+      recording.doubt ??= unknown('shared memory', 'shared-memory', `${text} ${advice}`);
     else recording.isCold = true;
     this.#earlier.add(text);
   }

@@ -2,6 +2,7 @@
  * `lockstep check` on one .tla file: turns flags into a configuration, runs the engine, and prints
  * JSON or a report. There is no expected result, so the exit code is the model checker's.
  */
+
 import { resolve } from 'node:path';
 import { grammarFiles } from '../../harness/files.ts';
 import {
@@ -14,8 +15,17 @@ import {
   place,
 } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import { bracket, command, count, plain, print, printJson } from '../command/output.ts';
+import {
+  bracket,
+  command,
+  count,
+  plain,
+  print,
+  printJson,
+  printReason,
+} from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
+import { reasonOfSearch } from '../command/reason-codes.ts';
 import { searchLine } from '../command/search-line.ts';
 import type { AdjustedConfig } from '../engine/adjusted-config.ts';
 import {
@@ -99,11 +109,14 @@ export async function checkFile(
     isForTlc && resume === undefined
       ? `  TLC keeps all of its states on disk, and can check larger models${first}:\n  ${largerModels(spec, options)}`
       : undefined;
-  if (options.json === true) printJson(result);
+  const overBudget = 'outcome' in run && run.outcome.overBudget;
+  const reasonCode = reasonOfSearch({ ...result, overBudget });
+  if (options.json === true) printJson({ ...result, reasonCode });
   else report(run, result, input.config.file, larger);
   if (isEmpty && pluscal.length === 0 && options.json !== true)
     print('  nothing to check: the module has no Spec, no Init and Next, and no ASSUME');
   if (options.json !== true && result.exitCode !== exitCodes.ok) {
+    printReason(reasonCode);
     if (adjusted !== undefined && options.inductive === undefined) printAdjusted(adjusted);
     print(resume ?? reproduce(spec, options));
   }

@@ -3,12 +3,14 @@
  * only if standard output is a terminal. Text from a specification is untrusted and must go through
  * `plain`, or `printable` if it belongs on one line.
  */
+
 import { writeSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import Table from 'cli-table3';
 import pc from 'picocolors';
 import type { Verdict } from '../../harness/conformance/api.ts';
 import { printable, printableLines } from '../../harness/printable.ts';
+import { type ReasonCode, reasonLine } from '../../harness/reasons.ts';
 
 const colourful =
   process.stdout.isTTY === true &&
@@ -30,6 +32,11 @@ export function bracket(verdict: Verdict | 'error'): string {
     error: colors.red,
   }[verdict];
   return paint(`[${verdict}]`);
+}
+
+/** Prints the reason for a verdict, if it has one. It follows the verdict's line. */
+export function printReason(code: ReasonCode | undefined): void {
+  if (code !== undefined) print(reasonLine(code));
 }
 
 export function print(line = ''): void {
@@ -61,8 +68,13 @@ interface Envelope {
   readonly exitCode: number;
 }
 
+/** A result whose verdict may be `unknown` or `vacuous` must have the field for its code. */
+type Reasoned<Result extends Envelope> = Result['verdict'] extends 'ok' | 'violation' | 'error'
+  ? unknown
+  : { readonly reasonCode: ReasonCode | undefined };
+
 /** Prints the single object of `--json`. */
-export function printJson<Result extends Envelope>(value: Result): void {
+export function printJson<Result extends Envelope>(value: Result & Reasoned<Result>): void {
   write(`${JSON.stringify(value)}\n`);
 }
 

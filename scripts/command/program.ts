@@ -35,11 +35,13 @@ export async function runProgram(
   }
 }
 
+const noResult = { verdict: 'unknown', reasonCode: 'no-result' } as const;
+
 function report(error: unknown, json: boolean): ExitCode {
   if (error instanceof CommanderError) {
     if (error.exitCode === 0) return exitCodes.ok;
     const message = error.message.replace(/^error: /, '');
-    if (json) printJson({ verdict: 'unknown', exitCode: exitCodes.usage, error: message });
+    if (json) printJson({ ...noResult, exitCode: exitCodes.usage, error: message });
     return exitCodes.usage;
   }
   const known = commandErrorOf(error);
@@ -47,7 +49,7 @@ function report(error: unknown, json: boolean): ExitCode {
   const message = error instanceof Error ? error.message : String(error);
   const hint = known?.hint;
   if (json) {
-    printJson({ verdict: 'unknown', exitCode, error: message, ...(hint ? { hint } : {}) });
+    printJson({ ...noResult, exitCode, error: message, ...(hint ? { hint } : {}) });
     return exitCode;
   }
   const stack = error instanceof Error ? error.stack : undefined;

@@ -1,8 +1,10 @@
 /** `lockstep fuzz` of a test of async code. Each process checks it from a seed of its own, and the first violation ends them all. */
+
 import type { Result } from '../../concurrent/concurrent.ts';
 import type { Test } from '../../concurrent/options.ts';
 import { withBranches } from '../../concurrent/result.ts';
 import { seedOfProcess } from '../../harness/conformance/api.ts';
+import { reasonLine } from '../../harness/reasons.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { bracket, count, plural, print, printJson } from '../command/output.ts';
@@ -61,8 +63,12 @@ export async function fuzzTest(word: string, test: Test, flags: TestFlags): Prom
     repeated: [...outcomes.values()].reduce((sum, { repeated = 0 }) => sum + repeated, 0),
     kept: recipesOf(kept()).length,
   };
-  const { result, exitCode } = concluded(soFar(), isStopped ? [interruptedRemark] : [], isStopped);
-  if (json) printJson({ ...result, corpus: counts, seed: origin.seed, jobs, exitCode });
+  const { result, reasonCode, exitCode } = concluded(
+    soFar(),
+    isStopped ? [interruptedRemark] : [],
+    isStopped,
+  );
+  if (json) printJson({ ...result, reasonCode, corpus: counts, seed: origin.seed, jobs, exitCode });
   else for (const line of resultLines(result, counts)) print(line);
   return exitCode;
 }
@@ -78,8 +84,8 @@ export function mergeTest(
     openStoredRuns(corpus, word, test).results(),
     corpus,
   );
-  const { result, exitCode } = concluded(merged(results), gaps, false);
-  if (json) printJson({ ...result, seed, shards, exitCode });
+  const { result, reasonCode, exitCode } = concluded(merged(results), gaps, false);
+  if (json) printJson({ ...result, reasonCode, seed, shards, exitCode });
   else
     for (const line of [
       `seed ${seed}, ${plural(shards, 'shard')}`,
@@ -95,11 +101,19 @@ function concluded(found: Result, gaps: readonly string[], isInterrupted: boolea
     isComplete: gaps.length === 0,
     isInterrupted,
   });
-  if (verdict === 'violation' || gaps.length === 0) return { result: found, exitCode };
+  if (verdict === 'violation' || gaps.length === 0)
+    return { result: found, reasonCode: found.reasonCode, exitCode };
+  const report = [found.story ?? [], gaps, reasonLine('interrupted')].flat().join('\n');
   return {
-    result: { ...found, verdict, story: [found.story ?? [], gaps].flat().join('\n') },
+    result: { ...found, verdict, story: report },
+    reasonCode: 'interrupted' as const,
     exitCode,
   };
+}
+
+function resultOfCrash({ message }: Error): Result {
+  const report = `${message}\n\n${reasonLine('no-result')}`;
+  return { verdict: 'unknown', reasonCode: 'no-result', runs: 0, steps: 0, story: report };
 }
 
 function refusal(word: string, what: string): CommandError {
@@ -149,9 +163,7 @@ async function search(
           (outcome) => add(outcome as TestOutcome),
           // An endless loop in the code ends its process.
           (error) =>
-            error instanceof CommandError
-              ? reject(error)
-              : add({ result: { verdict: 'unknown', runs: 0, steps: 0, story: error.message } }),
+            error instanceof CommandError ? reject(error) : add({ result: resultOfCrash(error) }),
         );
     }
   });

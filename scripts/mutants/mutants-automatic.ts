@@ -2,10 +2,12 @@
  * `lockstep mutants --automatic`: generates small mutations, and reports those that no check
  * detects.
  */
+
 import { availableParallelism } from 'node:os';
 import { type AutomaticMutant, combineAutomatic, worst } from '../../harness/conformance/api.ts';
-import { bracket, print, printJson } from '../command/output.ts';
+import { bracket, print, printJson, printReason } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
+import { reasonOfPart } from '../command/reason-codes.ts';
 import { exitCodeOf } from '../command/verdict-codes.ts';
 import { runInParallel } from '../verify/part-command.ts';
 import { lockstep, reproduceFailure } from '../verify/reproduce.ts';
@@ -44,13 +46,15 @@ export async function automaticMutants(
   const verdict = worst([combined.verdict, combined.misjudged.length > 0 ? 'vacuous' : 'ok']);
   const result = { ...combined, verdict, seconds: longest };
   const exitCode = exitCodeOf(result.verdict);
+  const reasonCode = reasonOfPart('mutants', result);
   if (json === true) {
-    printJson({ ...result, exitCode });
+    printJson({ ...result, reasonCode, exitCode });
     return exitCode;
   }
   print();
   for (const text of automaticLines(result)) print(text);
   print(bracket(result.verdict));
+  printReason(reasonCode);
   const [survivor] = result.mutants.filter(isSurvivor);
   if (result.failure !== undefined) print(reproduceFailure(name, result.failure));
   else if (survivor !== undefined && only === undefined)

@@ -1,6 +1,6 @@
 /** The manual's tables of commands and options, from the declarations behind `--help`. */
 import type { Command } from 'commander';
-import { markdownTable } from './tables.ts';
+import { escaped, markdownTable } from './tables.ts';
 
 function listed(program: Command): readonly Command[] {
   return program
@@ -8,9 +8,6 @@ function listed(program: Command): readonly Command[] {
     .visibleCommands(program)
     .filter((command) => command.name() !== 'help');
 }
-
-/** Help is plain text, in which these characters are no markup. */
-const escaped = (text: string): string => text.replace(/[\\<*]/g, '\\$&');
 
 export function commandList(program: Command): string {
   return markdownTable(

@@ -78,3 +78,6 @@ export function withTable(text: string, name: string, markdown: string, file: st
   }
   return `${text.slice(0, from + begin.length)}\n\n${markdown}\n\n${text.slice(to)}`;
 }
+
+/** Help and advice are plain text, in which these characters are no markup. */
+export const escaped = (text: string): string => text.replace(/[\\<*]/g, '\\$&');

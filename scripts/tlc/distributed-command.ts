@@ -4,6 +4,7 @@
  * engine checks the assumptions, temporal properties are rejected, and CHECK_DEADLOCK becomes a
  * flag.
  */
+
 import { basename, dirname } from 'node:path';
 import {
   type CheckResult,
@@ -14,8 +15,18 @@ import {
 } from '../../harness/conformance/api.ts';
 import { check, loadSpec, type Specification } from '../../harness/tla/api.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import { bracket, command, count, duration, plain, print, printJson } from '../command/output.ts';
+import {
+  bracket,
+  command,
+  count,
+  duration,
+  plain,
+  print,
+  printJson,
+  printReason,
+} from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
+import { reasonOfChecks } from '../command/reason-codes.ts';
 import { exitCodeOfCheck, reported, verdictOf } from '../command/verdict-codes.ts';
 import { type EngineRun, engineHost, filesOfInput, loadFile } from '../engine/engine.ts';
 import type { Target } from '../engine/target.ts';
@@ -69,10 +80,14 @@ export async function distributed(
   }
   const bad = results.find((result) => !isAsExpected(result));
   const exitCode = bad === undefined ? exitCodes.ok : exitCodeOfCheck(bad);
-  if (options.json === true) {
-    const verdict = bad?.exitCode === exitCode ? shown(bad).verdict : verdictOf(exitCode);
-    printJson({ verdict, exitCode, jar: tools.jar, results: results.map(shown) });
-  } else if (bad !== undefined) print(reproduce(targets[results.indexOf(bad)] as Target, tools));
+  const verdict = bad?.exitCode === exitCode ? shown(bad).verdict : verdictOf(exitCode);
+  const reasonCode = reasonOfChecks(verdict, results);
+  if (options.json === true)
+    printJson({ verdict, reasonCode, exitCode, jar: tools.jar, results: results.map(shown) });
+  else if (bad !== undefined) {
+    printReason(reasonCode);
+    print(reproduce(targets[results.indexOf(bad)] as Target, tools));
+  }
   return exitCode;
 }
 

@@ -53,7 +53,7 @@ export async function inItsRevision(
   const unknown = (...more: readonly string[]) => {
     const hint = `The current specification rejects the trace. If the system follows revision ${older.current}, put "revision": ${older.current} in the header.`;
     const error = [...gapLines(older), hint, ...more].join('\n');
-    return { verdict: 'unknown', older, error } as const;
+    return { verdict: 'unknown', reasonCode: 'older-revision', older, error } as const;
   };
   try {
     const result = await check((spec) => withOldNames(spec, revisions));

@@ -50,8 +50,10 @@ import {
   plural,
   print,
   printJson,
+  printReason,
   table,
 } from '../command/output.ts';
+import { reasonOfPart } from '../command/reason-codes.ts';
 import { exitCodeOf } from '../command/verdict-codes.ts';
 import { fuzzLines } from '../fuzz/fuzz-report.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';
@@ -121,8 +123,9 @@ export function printPart<P extends Exclude<PartFailure['part'], 'check'>>(
   }: FailureFlags & { readonly histories?: number; readonly twice?: boolean },
 ): number {
   const exitCode = exitCodeOf(result.verdict);
+  const reasonCode = reasonOfPart(part, result);
   if (json === true) {
-    printJson({ ...result, exitCode });
+    printJson({ ...result, reasonCode, exitCode });
     return exitCode;
   }
   const failures = details === true ? [] : failuresOf({ [part]: result });
@@ -131,6 +134,7 @@ export function printPart<P extends Exclude<PartFailure['part'], 'check'>>(
   print(
     failures.length === 0 ? verdict : `${verdict}  ${duration(result.seconds)}  ${detailsHint}`,
   );
+  printReason(reasonCode);
   const again = reproducePart(part, name, result, { histories, twice });
   if (again !== undefined) print(again);
   return exitCode;

@@ -227,7 +227,9 @@ test('a check in which only the final calls succeed is vacuous', async () => {
     finalCalls: [{ type: 'read' }],
     refusals: /full/,
   });
-  expect(summary(result)).toBe('[vacuous] No call ever succeeded.');
+  expect(summary(result)).toMatch(
+    /^\[vacuous] No call ever succeeded.\n\nReason: no-success\. .*$/,
+  );
 });
 
 test.each([

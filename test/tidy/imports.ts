@@ -61,7 +61,7 @@ function allows(from: string, to: string): boolean {
   if (to === 'harness/printable.ts' && from.startsWith('harness/')) return true;
   // Outside conformance, so that a process that only hands out jobs need not load all of that.
   if (to === 'harness/invalid-model.ts' && part === 'harness/conformance') return true;
-  if (to === 'harness/json.ts') return from.startsWith('harness/');
+  if (to === 'harness/json.ts' || to === 'harness/reasons.ts') return from.startsWith('harness/');
   if (part.startsWith('impl')) {
     return part === 'impl/runtime'
       ? other.startsWith('impl')

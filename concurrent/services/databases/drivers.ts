@@ -22,5 +22,6 @@ export function driverModules(name: string, database: string): NodeJS.Require {
   }
   throw new Refusal(
     `Lockstep needs the package ${name} for ${database}: npm install --save-dev ${name}`,
+    'database-setup',
   );
 }

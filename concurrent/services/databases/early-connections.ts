@@ -27,7 +27,7 @@ export function watchEarlyConnections(control: Control, reached: Set<string>): (
     const text =
       `The test connects to the database ${show(database)} without env.database. Its name is not that of a test database, ` +
       "so the connection was stopped. Give the code the test's URL. If that is the one, call env.database first, or connect before the check.";
-    control.reportEscape({ type: 'database', text, isFatal: true });
+    control.reportEscape({ type: 'database', text, reasonCode: 'other-data', isFatal: true });
     socket.destroy(new Error(text));
     return false;
   });

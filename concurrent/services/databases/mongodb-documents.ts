@@ -66,6 +66,7 @@ export async function rehearseDocuments(admin: MongoAdmin): Promise<void> {
     } catch (error) {
       throw new Refusal(
         `The documents of ${name} could not be put back: ${Object(error).message}.`,
+        'database-setup',
       );
     }
   }

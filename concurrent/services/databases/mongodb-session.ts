@@ -119,6 +119,7 @@ export class MongoSession extends Session {
       : (namedOperators.exec(JSON.stringify(body)) ?? []);
     if (operator !== undefined)
       this.#run.doubt(
+        'real-clock',
         `${operator.replace(/[":]/g, '')} reads MongoDB's real clock, but the code has the virtual one. ` +
           "If it never compares the two, give env.database the option clock: 'real'.",
       );

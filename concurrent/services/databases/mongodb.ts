@@ -45,6 +45,7 @@ async function checkUpserts(admin: MongoAdmin, run: Run): Promise<void> {
     );
     if (!isSafe)
       run.doubt(
+        'indivisible-step',
         `Two upserts into ${name} have the same filter, and no unique index covers it. ` +
           'At the same moment both may insert, but Lockstep runs each command as a whole. Add the index.',
       );

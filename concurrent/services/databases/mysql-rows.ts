@@ -91,6 +91,7 @@ export class MysqlRows {
       if (foreign !== undefined)
         throw new Refusal(
           `The trigger ${foreign.name} would fire when rows are put back, and another user has defined it. Connect as that user.`,
+          'database-setup',
         );
       const table = quoted(name);
       const column = quoted(columns.find(({ isGenerated }) => !isGenerated)!.name);
@@ -103,7 +104,10 @@ export class MysqlRows {
       await this.admin
         .all(needs.map((sql) => `prepare rehearsal from ${stringLiteral(sql)}`).join(';'))
         .catch(({ message }) => {
-          throw new Refusal(`The rows of ${name} could not be put back: ${message}.`);
+          throw new Refusal(
+            `The rows of ${name} could not be put back: ${message}.`,
+            'database-setup',
+          );
         });
     }
   }

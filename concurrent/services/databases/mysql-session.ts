@@ -34,7 +34,8 @@ export function examine(sql: string, settings: Settings, run: RunContext): void 
   if (/\blocal infile\b/.test(keywords)) throw notSupported('LOAD DATA LOCAL');
   if (settings.hasRealClock) return;
   settings.hasReadClock ||= readsClock.test(keywords);
-  if (/\bsysdate \(/.test(keywords)) run.doubt(`SYSDATE() reads real time. ${realClockAdvice}`);
+  if (/\bsysdate \(/.test(keywords))
+    run.doubt('real-clock', `SYSDATE() reads real time. ${realClockAdvice}`);
 }
 
 export class MysqlSession extends Session {
@@ -68,6 +69,7 @@ export class MysqlSession extends Session {
       if (command === undefined || command !== this.#time?.command) this.output.push(bytes);
       else if (protocol.answer.error !== undefined)
         this.#run.doubt(
+          'real-clock',
           `The server refuses the virtual time: ${protocol.answer.error.message}. ${realClockAdvice}`,
         );
     }

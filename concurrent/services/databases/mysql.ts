@@ -135,7 +135,10 @@ export function openMysql(url: string, hasRealClock: boolean): Server {
     async markSequences() {
       const saved = await save();
       await rows.rehearse().catch(({ message }) => {
-        throw new Refusal(`'serial' changes the counters and restores the rows. ${message}`);
+        throw new Refusal(
+          `'serial' changes the counters and restores the rows. ${message}`,
+          'database-setup',
+        );
       });
       unmarked = saved;
       await rows.restore(saved, true);

@@ -87,7 +87,7 @@ const [usersLock, installLock] = [1, 2].map((key) => `hashtext('${schema}'), ${k
 const briefly = "set local lock_timeout = '1s'; set local check_function_bodies = off;";
 
 const realClockAdvice = "To test it on the real clock, give env.database the option clock: 'real'.";
-const refusal = (text: string): Refusal => new Refusal(`${text} ${realClockAdvice}`);
+const refusal = (text: string): Refusal => new Refusal(`${text} ${realClockAdvice}`, 'real-clock');
 
 const replacement = ({ command, rest }: Definition, sql: string): string =>
   `${command}${sql}${rest ?? ''}`;

@@ -99,6 +99,7 @@ export async function readTables(admin: Client): Promise<Tables> {
   if (hidden !== undefined)
     throw new Refusal(
       `'serial' compares all rows, but the user may not read those of ${hidden.name}.`,
+      'database-setup',
     );
   const references = (await admin.query({ name: 'references', text: referencesQuery })).rows;
   const referred = (table: string): string =>
@@ -144,7 +145,11 @@ export async function markSequences(admin: Client, second: Client): Promise<() =
     // pg_sequences has no value for a sequence that was restarted. No setval is rolled back, so none may fail.
     const query = `select last_value::text as value, is_called as called, allowed from ${name}, has_sequence_privilege(${literal}, 'update') allowed`;
     const [{ value, called, allowed }] = (await admin.query(query)).rows;
-    if (!allowed) throw new Refusal(`'serial' needs the privilege to update the sequence ${name}.`);
+    if (!allowed)
+      throw new Refusal(
+        `'serial' needs the privilege to update the sequence ${name}.`,
+        'database-setup',
+      );
     mark += `select setval(${literal}, ${sequenceMark});`;
     undo += `perform setval(to_regclass(${literal}), ${value}, ${called});`;
   }

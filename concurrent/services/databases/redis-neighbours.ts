@@ -72,7 +72,8 @@ export class Neighbours {
     if (/^S?PUBLISH /i.test(head)) {
       const channels = await this.channels(sessions);
       const channel = Buffer.from(words[1] as string).toString('latin1');
-      if (channels === 'all' || channels.includes(channel)) throw new Refusal(stoppedMessage);
+      if (channels === 'all' || channels.includes(channel))
+        throw new Refusal(stoppedMessage, 'other-data');
     }
     if (!serverWide.test(head)) return;
     const hasSubscribers = (await this.channels(sessions)).length > 0;
@@ -81,6 +82,7 @@ export class Neighbours {
     if (hasSubscribers || (!isAboutEvents && (await this.#isShared(named))))
       throw new Refusal(
         'it concerns the whole server, which has other clients or data, so it was stopped. Give the test a Redis server of its own.',
+        'other-data',
       );
   }
 

@@ -123,7 +123,7 @@ class RedisServer implements Server {
   async afterRequest(): Promise<void> {
     const run = this.#run;
     if (run?.strayedTo !== undefined) requireNamed(run.named, run.strayedTo);
-    if (run?.hasStoppedMessage) throw new Refusal(stoppedMessage);
+    if (run?.hasStoppedMessage) throw new Refusal(stoppedMessage, 'other-data');
     await run?.expiry.update();
   }
 

@@ -37,7 +37,7 @@ function plainOutcome(
   outcome: CheckOutcome,
 ): Omit<CheckResult, 'config' | 'module'> {
   const { verdict, exitCode, distinct, generated, depth, seconds, properties } = outcome;
-  const { violation, trace, limit } = outcome;
+  const { violation, trace, limit, overBudget } = outcome;
   return {
     verdict,
     exitCode,
@@ -54,6 +54,7 @@ function plainOutcome(
     ...(violation === undefined ? {} : { story: describeOutcome(specification, outcome) }),
     ...flowOf(specification, outcome),
     ...(limit === undefined ? {} : { error: limit }),
+    ...(overBudget && { overBudget }),
   };
 }
 

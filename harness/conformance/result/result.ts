@@ -75,6 +75,8 @@ export interface CheckResult {
   readonly traceLength?: number;
   /** The error that prevented a verdict, with its location. */
   readonly error?: string;
+  /** Set if that is a limit of the options, so that more time or memory would give a verdict. */
+  readonly overBudget?: true;
   /** The counterexample and its explanation, as text. */
   readonly story?: string;
   /** The location of the false formula, and the action that led to each state of the counterexample. */

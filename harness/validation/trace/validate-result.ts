@@ -1,5 +1,7 @@
 /** The result of a trace validation, as plain JSON data. */
+
 import type { Verdict } from '../../conformance/result/result.ts';
+import type { UnknownCode } from '../../reasons.ts';
 
 /** Why one action cannot explain a rejected line of a trace, from one candidate state. */
 export interface RefusedAction {
@@ -36,6 +38,8 @@ export interface TraceFailure {
 export interface ValidateResult {
   /** `vacuous`: no line constrains anything. `unknown`: a limit was reached, or an unread line could matter. */
   readonly verdict: Verdict;
+  /** For `unknown`, unless the trace itself is in doubt: the code of the reason. */
+  readonly reasonCode?: UnknownCode;
   readonly seconds: number;
   readonly module: string;
   readonly events: number;

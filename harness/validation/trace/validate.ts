@@ -126,10 +126,8 @@ function withinUnloggedLimit(trace: Trace, search: Search): Outcome {
   const { verdict, failure } = deeper.outcome;
   if (verdict === 'violation' && !deeper.isCutShort && failure?.kind !== 'evaluation')
     return deeper.outcome;
-  return doubted(
-    outcome,
-    `the search is limited to ${unloggedMaxDefault} unlogged steps in a row, and more ${verdict === 'ok' ? '' : 'may '}explain the trace: set "unloggedMax" to the most that the system can take`,
-  );
+  const error = `the search is limited to ${unloggedMaxDefault} unlogged steps in a row, and more ${verdict === 'ok' ? '' : 'may '}explain the trace: set "unloggedMax" to the most that the system can take`;
+  return { ...doubted(outcome, error), reasonCode: 'unlogged-steps' };
 }
 
 function withHeader({ renewal, ...trace }: Trace, header: Trace['header']): Trace {
@@ -159,14 +157,25 @@ function outcomeOf(moves: Moves): Outcome {
       if (moves.spec !== spec) start = startStates(moves.spec, moves.trace, moves.limit);
     }
     const { layer, surviving } = searchAll(moves, moves.first(start.states));
-    if (layer === undefined) return { verdict: 'unknown', error: overflowText(moves), ...stuck };
+    if (layer === undefined)
+      return {
+        verdict: 'unknown',
+        reasonCode: 'trace-limit',
+        error: overflowText(moves),
+        ...stuck,
+      };
     const outcome = concluded(moves, layer, surviving);
     if (start.isComplete || outcome.failure === undefined) return outcome;
     const error = `none of the first ${moves.limit} reachable states can begin this trace: give the first state in "initial", name its predicate with --init, or raise the limit`;
-    return { verdict: 'unknown', error, suspect: outcome.failure };
+    return { verdict: 'unknown', reasonCode: 'trace-limit', error, suspect: outcome.failure };
   } catch (error) {
     if (error === timeIsUp)
-      return { verdict: 'unknown', error: 'the time limit was reached', ...stuck };
+      return {
+        verdict: 'unknown',
+        reasonCode: 'trace-limit',
+        error: 'the time limit was reached',
+        ...stuck,
+      };
     if (!(error instanceof EvaluationError)) throw error;
     const { spec, trace, tried, expanded } = moves;
     error.span ??= spec.actions.get(tried?.actions?.[0]?.name ?? '')?.span;

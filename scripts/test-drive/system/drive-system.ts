@@ -11,10 +11,12 @@ import {
   plural,
   print,
   printJson,
+  printReason,
   table,
 } from '../../command/output.ts';
 import { removeOwned, writeOwned } from '../../command/owned-path.ts';
 import { progressUnless } from '../../command/progress.ts';
+import { reasonOfTestDrive } from '../../command/reason-codes.ts';
 import { exitCodeOf } from '../../command/verdict-codes.ts';
 import { checkHistory } from '../../judge/check-history.ts';
 import type { HistoryReport } from '../../judge/history-report.ts';
@@ -103,6 +105,7 @@ function resultOf(run: SystemRun, plan: NamedPlan, check: HistoryReport | undefi
   );
   return {
     verdict,
+    reasonCode: reasonOfTestDrive(verdict),
     exitCode: exitCodeOf(verdict),
     seed: plan.seed,
     ...figuresOf(
@@ -164,6 +167,7 @@ function printResult(result: ReturnType<typeof resultOf>, { plan, check, file }:
   const paragraphs = [check?.explanation().join('\n').trim(), words].filter((text) => text);
   for (const text of paragraphs) print(`\n${plain(text!)}`);
   print(`\n${bracket(verdict)} ${check?.summary ?? 'the history was not checked'}`);
+  printReason(reasonOfTestDrive(verdict));
   if (check !== undefined && check.verdict !== 'ok') {
     const { object } = plan.workload;
     const flags = [

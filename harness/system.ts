@@ -64,6 +64,7 @@ export interface System {
   setup?(site: Site): unknown;
   /** The current leader, which most faults then hit. */
   leader?(site: Site): string | undefined | Promise<string | undefined>;
+  /** Opens a client's connection to a node. */
   connect(node: string, site: Site): Connection | Promise<Connection>;
   /** Whether an error of `invoke` proves that the request had no effect, and never will. Default: no error does. */
   isDefinite?(error: Error & { readonly code?: unknown }): boolean;

@@ -156,8 +156,7 @@ async function replayList(
     if (options.mermaid === true) printMermaid(scene);
   }
   // A run that failed ended with the last of its events.
-  const happenedMax = asSaved && asSaved.events.length - 1;
-  const left = leftOut(model.replay, events, happenedMax);
+  const left = leftOut(model.replay, events, asSaved && asSaved.events.length - 1);
   const lostCall = older?.migrated && left.some(({ event }) => events[event - 1]?.type === 'call');
   const passed = lostCall ? 'vacuous' : verdictWithout(left, events.length);
   const { accounts = [], unjudged } = failure

@@ -23,6 +23,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     [`${model}/compaction.ts`]: 'CompactionRule',
     [`${model}/mutant.ts`]: 'Mutant',
     [`${model}/revision.ts`]: 'Revision',
+    [`${model}/lesson.ts`]: 'Lesson',
   },
   'Events and scenarios': {
     'harness/simulation/event.ts': 'Event ClockEvent',
@@ -45,6 +46,11 @@ const sections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 const exportedAs: Readonly<Record<string, string>> = { Configuration: 'NodeOptions' };
+
+/** The fields that `Model` requires, but that `defineModel` supplies. */
+const supplied = 'configs mapping refine evidence mutants replay.histories replay.eventsMax'.split(
+  ' ',
+);
 
 export function fieldTables(): string {
   const project = new Project({ useInMemoryFileSystem: true });
@@ -74,7 +80,10 @@ function described(file: SourceFile, name: string): readonly string[] {
   return [
     commentOf(type),
     ...type.getExtends().map((base) => `It also has the fields of \`${base.getText()}\`.`),
-    markdownTable(['field', 'type', 'meaning', 'default'], rowsOf(type.getMembers(), '')),
+    markdownTable(
+      ['field', 'type', 'meaning', 'default'],
+      rowsOf(type.getMembers(), '', name === 'Model' ? supplied : []),
+    ),
   ];
 }
 
@@ -83,7 +92,11 @@ function commentOf(node: { getJsDocs(): readonly JSDoc[] }): string {
 }
 
 /** The fields of an object type that is written in place follow their parent, as in `replay.histories`. */
-function rowsOf(members: readonly Node[], prefix: string): readonly (readonly string[])[] {
+function rowsOf(
+  members: readonly Node[],
+  prefix: string,
+  optional: readonly string[],
+): readonly (readonly string[])[] {
   return members.flatMap((member) => {
     if (!Node.isPropertySignature(member) && !Node.isMethodSignature(member)) return [];
     if (member.getJsDocs().some((doc) => doc.getText().includes('@internal'))) return [];
@@ -99,7 +112,7 @@ function rowsOf(members: readonly Node[], prefix: string): readonly (readonly st
           .join(', ')}) => ${member.getReturnTypeNode()?.getText()}`
       : member.getTypeNodeOrThrow().getText();
     const shown = (nested === undefined ? text : text.replace(nested.getText(), '{ ... }')).replace(
-      /readonly |^\| /g,
+      /readonly |^\| |\/\/ .*/g,
       '',
     );
     const comment = commentOf(member);
@@ -107,12 +120,12 @@ function rowsOf(members: readonly Node[], prefix: string): readonly (readonly st
       /(?:Default:|;\s+default:)\s+(.*?)\.(?=\s|$)/s.exec(comment) ?? [];
     return [
       [
-        `\`${name}${member.hasQuestionToken() ? '?' : ''}\``,
+        `\`${name}${member.hasQuestionToken() || optional.includes(name) ? '?' : ''}\``,
         `\`${shown}\``,
         comment.replace(sentence, sentence.startsWith(';') ? '.' : ''),
         value,
       ],
-      ...rowsOf(nested?.getMembers() ?? [], `${name}.`),
+      ...rowsOf(nested?.getMembers() ?? [], `${name}.`, optional),
     ];
   });
 }

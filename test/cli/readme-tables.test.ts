@@ -72,7 +72,7 @@ test('the command writes all pages, and --check only reports', async () => {
   try {
     for (const folder of ['docs/data', 'out/latest'])
       mkdirSync(join(own.path, folder), { recursive: true });
-    for (const name of ['commands', 'options', 'fields', 'book', 'protocols'])
+    for (const name of ['commands', 'options', 'fields', 'reasons', 'book', 'protocols'])
       writeFileSync(join(own.path, `docs/${name}.md`), marked(name) + marked('faults'));
     writeFileSync(join(own.path, 'docs/data/book.csv'), '13.2,Sagas,old,\n');
     own.write('out/latest/verify.json', { protocols: [] });
@@ -82,7 +82,7 @@ test('the command writes all pages, and --check only reports', async () => {
     const protocols = protocolNames().map((name) => ({ ...lamp, name }));
     own.write('out/latest/verify.json', { protocols });
     expect((await own.run('readme', '--check')).status).toBe(4);
-    expect((await own.run('readme')).stdout).toMatch(/^(docs\S+ is written\n){10}$/);
+    expect((await own.run('readme')).stdout).toMatch(/^(docs\S+ is written\n){11}$/);
     const page = (name: string) => readFileSync(join(own.path, `docs/${name}.md`), 'utf8');
     expect(page('fields')).toMatch(/^\| `clients\?` \| `number` \| [^|:]+ \| 3 \|$/m);
     expect(page('fields')).toContain('| `replay.histories` |');

@@ -24,7 +24,7 @@ test('the HTTP example has the report that the manual shows, and its fix passes'
     idempotencyTest,
     /PUT \/payments\/1 +\| idempotency\.ts:\d+.*FAULT: crash/s,
   );
-  expect(readFileSync(new URL('../../docs/services.md', import.meta.url), 'utf8')).toContain(
+  expect(readFileSync(new URL('../../docs/simulation.md', import.meta.url), 'utf8')).toContain(
     story.split('\n\n')[0],
   );
 });

@@ -30,7 +30,9 @@ export function sleep(millis: number): Promise<void> {
 }
 
 /** The verdict and the report as one text, so that a failing test shows both. */
-export function summary({ verdict, story }: Result): string {
+export function summary({ verdict, story, reasonCode }: Result): string {
+  const needsReason = verdict === 'unknown' || verdict === 'vacuous';
+  expect(story?.includes(`\nReason: ${reasonCode}. `) ?? false).toBe(needsReason);
   return story === undefined ? `[${verdict}]` : `[${verdict}] ${story}`;
 }
 

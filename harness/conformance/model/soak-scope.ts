@@ -111,7 +111,9 @@ export type LastingFaultKind = (typeof lastingFaultKinds)[number];
 
 /** A lasting fault with options. It has a built-in `kind`, or a `name` and its own `begin` or `blocks`. */
 export interface LastingFault<Setting = Any, Memory = Any> {
+  /** The built-in fault. */
   readonly kind?: LastingFaultKind;
+  /** The name in reports. */
   readonly name?: string;
   /** The nodes among which the target is chosen. Default: the soak's `servers`. */
   readonly among?: readonly NodeId[] | ((view: SoakView<Setting, Memory>) => readonly NodeId[]);
@@ -125,8 +127,9 @@ export interface LastingFault<Setting = Any, Memory = Any> {
   readonly delayTicks?: number;
   /** For `packet loss`: the share of messages on lossy links that are lost. Default: 0.05. */
   readonly lossRate?: number;
-  /** Events, usually inputs, that start and end the fault. */
+  /** Events, usually inputs, that start the fault. */
   readonly begin?: (target: NodeId, view: SoakView<Setting, Memory>) => readonly Event[];
+  /** Those that end it. */
   readonly end?: (target: NodeId, view: SoakView<Setting, Memory>) => readonly Event[];
   /** Selects messages that do not arrive. A lossy link loses them, and a reliable link holds them back. */
   readonly blocks?: (message: Envelope, target: NodeId) => boolean;
@@ -138,9 +141,9 @@ export const transientFaultKinds: readonly Fault[] = faultKinds.filter(
 
 /** The transient faults of a run. */
 export interface TransientFaults<Setting = Any> {
-  /** Default: those of `replay`, except `disk loss`, `bit rot`, `old backup` and the faults of clocks. */
+  /** The kinds of fault. Default: those of `replay`, except `disk loss`, `bit rot`, `old backup` and the faults of clocks. */
   readonly kinds?: readonly Fault[];
-  /** Default: as in `replay`. */
+  /** The nodes that may crash. Default: as in `replay`. */
   readonly crashable?: PerSetting<Setting, readonly NodeId[]>;
   /** The limit on servers that are down at the same time. Default: none. */
   readonly downMax?: PerSetting<Setting, number>;
@@ -152,8 +155,9 @@ export interface TransientFaults<Setting = Any> {
 
 /** The late size of the cluster may be at most `factor * (early size + slackBytes)`. */
 export interface Growth {
+  /** The permitted ratio of the late size to the early one. */
   readonly factor: number;
-  /** Default: 200. */
+  /** Added to the early size, so that a small one may vary. Default: 200. */
   readonly slackBytes?: number;
   /** State fields, record types or files that may grow, each with the reason. */
   readonly except?: Readonly<Record<string, string>>;
@@ -272,15 +276,15 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   readonly bounds: SoakBounds<Setting>;
   /** Properties of the whole cluster. */
   readonly checks?: readonly SoakCheck<Setting, Memory>[];
-  /** Default: the model's `object`. */
+  /** Client histories must be linearizable against it. Default: the model's `object`. */
   readonly object?: PerSetting<Setting, SequentialObject<Any, Any, Any> | Waiver>;
   /** `true` checks the model's `condition`, which must not need steps. Default: none is checked. */
   readonly condition?: PerSetting<Setting, true | StatedCondition | Waiver>;
-  /** Default: the model's `invariants`. */
+  /** Invariants on the states of nodes. Default: the model's `invariants`. */
   readonly invariants?: PerSetting<Setting, readonly NodeInvariant[]>;
-  /** Default: the model's `stepProperties`. */
+  /** Properties of single steps. Default: the model's `stepProperties`. */
   readonly stepProperties?: PerSetting<Setting, readonly StepProperty[]>;
-  /** Default: the model's `timed`. */
+  /** Bounds on durations. Default: the model's `timed`. */
   readonly timed?: PerSetting<Setting, readonly TimedProperty[]>;
 
   /** The length of a phase. A calm phase lasts at least twice `starvationTicks`. Default: 200. */

@@ -134,3 +134,15 @@ export { Investigation, type InvestigationOptions } from './shrink/investigation
 export { rounded } from './soak/explain.ts';
 export { SoakError } from './soak/soak-error.ts';
 export { requireSpecification } from './checks/prerequisites.ts';
+export {
+  conforms,
+  flag,
+  listOf,
+  oneOf,
+  type Rule,
+  recordOf,
+  required,
+  section,
+  text,
+  texts,
+} from './model/validation/rule.ts';

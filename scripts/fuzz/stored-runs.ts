@@ -1,9 +1,23 @@
 /** The files of the corpus of a test of async code, and their division among the processes. */
+
 import { relative } from 'node:path';
+import { atLeast } from '../../concurrent/check-options.ts';
 import type { Result } from '../../concurrent/concurrent.ts';
 import type { Test } from '../../concurrent/options.ts';
-import { allVariations, type Variation } from '../../concurrent/run/events.ts';
+import { allVariations } from '../../concurrent/run/events.ts';
 import { fitted, type Recipe } from '../../concurrent/search/recipe.ts';
+import {
+  conforms,
+  flag,
+  listOf,
+  oneOf,
+  type Rule,
+  recordOf,
+  required,
+  section,
+  text,
+  texts,
+} from '../../harness/conformance/api.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { type CorpusFolder, openCorpusFolder } from './corpus-folder.ts';
@@ -16,47 +30,42 @@ export interface StoredRuns {
   readonly rare: readonly Recipe[];
 }
 
-type Check = (data: unknown) => boolean;
-
-const isNatural: Check = (data) => Number.isSafeInteger(data) && (data as number) >= 0;
-const isString: Check = (data) => typeof data === 'string';
-const listOf =
-  (check: Check): Check =>
-  (data) =>
-    Array.isArray(data) && data.every(check);
-const pairOf =
-  (first: Check, second = first): Check =>
-  (data) =>
-    Array.isArray(data) && data.length === 2 && first(data[0]) && second(data[1]);
-const optional =
-  (check: Check): Check =>
-  (data) =>
-    data === undefined || check(data);
-const withFields =
-  (fields: Readonly<Record<string, Check>>): Check =>
-  (data) =>
-    Object.keys(Object(data)).every((name) => Object.hasOwn(fields, name)) &&
-    Object.entries(fields).every(([name, check]) => check(Object(data)[name]));
-
-const areOrigins: Check = (data) =>
-  typeof data === 'object' && data !== null && Object.values(data).every(pairOf(isNatural));
-const isGuided = withFields({ phases: listOf(isNatural), cuts: optional(listOf(isNatural)) });
-const isRandom = withFields({
-  stream: pairOf(isNatural),
-  lengths: pairOf(Number.isFinite),
-  owedFaults: listOf(isString),
-  hasTicks: (data) => typeof data === 'boolean',
-  variation: optional((data) => allVariations.includes(data as Variation)),
-  forks: optional(listOf(pairOf(isNatural))),
+const natural = atLeast(0);
+const finite: Rule = { wanted: 'a number', accepts: Number.isFinite };
+const pairOf = (first: Rule, second = first): Rule => ({
+  wanted: 'a pair',
+  accepts: (data) =>
+    Array.isArray(data) &&
+    data.length === 2 &&
+    conforms(first, data[0]) &&
+    conforms(second, data[1]),
 });
-const areRecipes = listOf(
-  withFields({
-    seed: isNatural,
-    clients: listOf(listOf(pairOf(isString, areOrigins))),
-    schedule: (data) => isGuided(data) || isRandom(data),
+
+const guided = section({ phases: required(listOf(natural)), cuts: listOf(natural) });
+const random = section({
+  stream: required(pairOf(natural)),
+  lengths: required(pairOf(finite)),
+  owedFaults: required(texts),
+  hasTicks: required(flag),
+  variation: oneOf(allVariations),
+  forks: listOf(pairOf(natural)),
+});
+const schedule: Rule = {
+  wanted: 'a schedule',
+  accepts: (data) => conforms(guided, data) || conforms(random, data),
+};
+const recipeList = listOf(
+  section({
+    seed: required(natural),
+    clients: required(listOf(listOf(pairOf(text, recordOf(pairOf(natural)))))),
+    schedule: required(schedule),
   }),
 );
-const areStoredRuns = withFields({ searches: isNatural, failed: areRecipes, rare: areRecipes });
+const storedRuns = section({
+  searches: required(natural),
+  failed: required(recipeList),
+  rare: required(recipeList),
+});
 
 /** Many tests are called test.ts, so the files have the whole path. Throws CommandError if the corpus cannot be this test's. */
 export function openStoredRuns(
@@ -69,7 +78,7 @@ export function openStoredRuns(
     .slice(-100);
   const folder = openCorpusFolder<StoredRuns, Result>(path, name, {
     field: 'runs',
-    accepts: areStoredRuns,
+    accepts: (data) => conforms(storedRuns, data),
   });
   const recipes = recipesOf(folder.corpora);
   if (recipes.length === 0 || recipes.some((recipe) => fitted(recipe, test))) return folder;
@@ -94,8 +103,8 @@ export function sharesOf(corpora: readonly StoredRuns[], jobs: number): readonly
       .sort(([a], [b]) => a - b)
       .map(([, recipe]) => recipe)
       .filter((recipe) => {
-        const text = JSON.stringify(recipe);
-        return !seen.has(text) && seen.add(text);
+        const key = JSON.stringify(recipe);
+        return !seen.has(key) && seen.add(key);
       });
   const [failed, rare] = [merged('failed'), merged('rare')];
   return Array.from({ length: jobs }, (_, index) => {

@@ -2,7 +2,7 @@
  * Builds `lockstep/concurrent` as CommonJS, because Jest's `require` cannot load an ES module, and the package
  * `lockstep-concurrent`, which is that entry and the command `race`. Both need the compiled files in dist/.
  */
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
 import { bundleAddress, onlyUsed } from './bundle.js';
@@ -108,8 +108,11 @@ export async function buildLightPackage(root) {
     'concurrent.md': renamed('docs/concurrent.md'),
     'race.md': renamed('docs/race.md'),
     'README.md': renamed('docs/services.md'),
+    'reference/reasons.md': renamed('docs/reference/reasons.md'),
+    'reference/simulation.md': renamed('docs/reference/simulation.md'),
     LICENSE: [read('LICENSE'), ...licences(root, Object.keys(bundled))].join('\n\n'),
   };
+  mkdirSync(join(outdir, 'reference'), { recursive: true });
   for (const [name, text] of Object.entries(files)) writeFileSync(join(outdir, name), text);
 }
 

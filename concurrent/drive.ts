@@ -37,7 +37,7 @@ export interface DriveOptions {
 /** The result of `driveBySpec`. */
 export interface DriveOutcome {
   readonly verdict: 'ok' | 'violation' | 'vacuous' | 'unknown';
-  /** For `vacuous` and `unknown`: the code of the reason, from docs/reasons.md. */
+  /** For `vacuous` and `unknown`: the code of the reason, from docs/reference/reasons.md. */
   readonly reasonCode?: ReasonCode;
   readonly runs: number;
   /** The report, unless the verdict is `ok`. */

@@ -14,7 +14,7 @@ import { table } from './table.ts';
 export interface Result {
   /** `vacuous`: the runs tested too little. `unknown`: something was not under control, or a limit was reached. */
   readonly verdict: 'ok' | 'violation' | 'vacuous' | 'unknown';
-  /** For `vacuous` and `unknown`: the code of the reason, from docs/reasons.md. */
+  /** For `vacuous` and `unknown`: the code of the reason, from docs/reference/reasons.md. */
   readonly reasonCode?: ReasonCode;
   /** The runs of the search, and their steps. Shrinking and confirmation are not counted. */
   readonly runs: number;

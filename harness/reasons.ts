@@ -1,6 +1,6 @@
 /**
  * Every reason for the verdicts `unknown` and `vacuous`, by its code. A report prints the code with
- * its advice, `--json` has it as `reasonCode`, and docs/reasons.md is generated from these tables.
+ * its advice, `--json` has it as `reasonCode`, and these tables generate the manual's page on reasons.
  */
 
 export interface Reason {
@@ -172,7 +172,7 @@ const unknownInCommands = {
   },
   'undecided-spec': {
     meaning:
-      'More time would not give a verdict: a [PlusCal translation is stale](coming-from-tlc.md), or a [temporal property cannot be checked soundly](differences-from-tlc.md#different-behaviour).',
+      'More time would not give a verdict: a [PlusCal translation is stale](../coming-from-tlc.md), or a [temporal property cannot be checked soundly](../differences-from-tlc.md#different-behaviour).',
     advice: 'Change the specification or its configuration, as the message says.',
   },
   'no-result': {
@@ -212,7 +212,7 @@ const unknownInCommands = {
   },
   'doubtful-trace': {
     meaning:
-      'The logs have [gaps](trace-formats.md#gaps), lines that could not be read, or [two readings](trace-formats.md#guesses) with different verdicts.',
+      'The logs have [gaps](../trace-formats.md#gaps), lines that could not be read, or [two readings](../trace-formats.md#guesses) with different verdicts.',
     advice: 'Complete the logs, or state how to read them.',
   },
   'older-revision': {
@@ -220,7 +220,8 @@ const unknownInCommands = {
     advice: 'Record the trace again, with the current revision.',
   },
   'undecided-race': {
-    meaning: '[`race`](race.md) could not decide a pair, ran out of time, or your command failed.',
+    meaning:
+      '[`race`](../race.md) could not decide a pair, ran out of time, or your command failed.',
     advice: 'Make your tests pass and repeat, or raise --seconds.',
   },
   'undecided-drive': {
@@ -242,7 +243,7 @@ const vacuousInCommands = {
   },
   'too-little-evidence': {
     meaning:
-      'The runs missed a [minimum of the model](model.md#evidence), or never put a fault, a bound or a property to the test.',
+      'The runs missed a [minimum of the model](../model.md#evidence), or never put a fault, a bound or a property to the test.',
     advice: 'Extend the workload or the search until the runs reach it.',
   },
   'weak-checks': {
@@ -260,11 +261,11 @@ const vacuousInCommands = {
   },
   'events-skipped': {
     meaning:
-      'A [saved event list](commands.md#replaying-a-saved-event-list) no longer fits the model.',
+      'A [saved event list](../commands.md#replaying-a-saved-event-list) no longer fits the model.',
     advice: 'Extend the workload, or write the run as a scenario.',
   },
   'nothing-raced': {
-    meaning: '[`race`](race.md) found no pair of requests to race.',
+    meaning: '[`race`](../race.md) found no pair of requests to race.',
     advice: 'Run tests whose requests write to the database.',
   },
 } as const satisfies Reasons;

@@ -50,7 +50,7 @@ export async function readme(program: Command, { check, json }: ReadmeOptions): 
     ...page('docs/commands.md', { commands: commandList(program) }),
     ...page('docs/options.md', { options: optionTables(program) }),
     ...page('docs/fields.md', { fields: fieldTables() }),
-    ...page('docs/reasons.md', { reasons: reasonSections() }),
+    ...page('docs/reference/reasons.md', { reasons: reasonSections() }),
     ...page('docs/book.md', { book: bookTable(book) }),
     ...page('docs/protocols.md', {
       protocols: protocolList(models, guarantees),

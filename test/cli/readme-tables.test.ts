@@ -70,10 +70,11 @@ test('the counts of a refinement stand beside the scopes that were explored, and
 test('the command writes all pages, and --check only reports', async () => {
   const own = new OwnFolder();
   try {
-    for (const folder of ['docs/data', 'out/latest'])
+    for (const folder of ['docs/data', 'docs/reference', 'out/latest'])
       mkdirSync(join(own.path, folder), { recursive: true });
-    for (const name of ['commands', 'options', 'fields', 'reasons', 'book', 'protocols'])
+    for (const name of ['commands', 'options', 'fields', 'book', 'protocols'])
       writeFileSync(join(own.path, `docs/${name}.md`), marked(name) + marked('faults'));
+    writeFileSync(join(own.path, 'docs/reference/reasons.md'), marked('reasons'));
     writeFileSync(join(own.path, 'docs/data/book.csv'), '13.2,Sagas,old,\n');
     own.write('out/latest/verify.json', { protocols: [] });
     expect((await own.run('readme', '--check')).stderr).toContain(

@@ -84,8 +84,13 @@ test("the README's cache fails with the report that it shows", async () => {
   }
 });
 
-const manual = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
-const pages = ['README.md', ...manual.map((name) => `docs/${name}`)];
+const pagesIn = (folder: string): readonly string[] =>
+  readdirSync(join(root, folder)).flatMap((name) =>
+    name.endsWith('.md') ? `${folder}/${name}` : [],
+  );
+const manual = pagesIn('docs');
+const reference = pagesIn('docs/reference');
+const pages = ['README.md', ...manual, ...reference];
 const blocks = pages.flatMap((page) =>
   [...readFileSync(join(root, page), 'utf8').matchAll(/^```(ts|tla|cfg)\n([\s\S]*?)^```$/gm)].map(
     ([, kind, code = '']) => ({ page, kind, code }),
@@ -198,8 +203,13 @@ test('the files that the pages for contributors name exist', () => {
 });
 
 test('README names every page of the manual', () => {
-  const missing = pages.slice(1).filter((page) => !readme.includes(`](${page})`));
+  const missing = manual.filter((page) => !readme.includes(`](${page})`));
   expect(missing).toEqual([]);
+});
+
+test('a page of the manual leads to every reference page', () => {
+  const linked = manual.flatMap(linksOf).map(([, path = '']) => join('docs', path));
+  expect(reference.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
 test('the pages have snippets', () => {

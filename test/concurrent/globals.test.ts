@@ -63,7 +63,9 @@ test('every global of this Node is classified', () => {
 });
 
 test('the manual lists what goes unnoticed', () => {
-  const [, section] = readFileSync(join(root, 'docs/simulation.md'), 'utf8').split('go unnoticed');
+  const [, section] = readFileSync(join(root, 'docs/reference/simulation.md'), 'utf8').split(
+    'go unnoticed',
+  );
   for (const name of Object.keys(unnoticed)) expect(section).toContain(name);
 });
 

@@ -24,9 +24,9 @@ test('the HTTP example has the report that the manual shows, and its fix passes'
     idempotencyTest,
     /PUT \/payments\/1 +\| idempotency\.ts:\d+.*FAULT: crash/s,
   );
-  expect(readFileSync(new URL('../../docs/simulation.md', import.meta.url), 'utf8')).toContain(
-    story.split('\n\n')[0],
-  );
+  expect(
+    readFileSync(new URL('../../docs/reference/simulation.md', import.meta.url), 'utf8'),
+  ).toContain(story.split('\n\n')[0]);
 });
 
 test('a token of version 1 repeats its run with a fault, step for step', async () => {

@@ -57,11 +57,12 @@ function allows(from: string, to: string): boolean {
   if (to === 'impl/protocol.ts' || to === 'impl/adapter.ts') return true;
   // The simulator holds programs to the runtime's own encoding.
   if (to === 'impl/runtime/cbor.ts' && part === 'harness/simulation') return true;
-  // All parts share one JSON parser, and one way to escape text.
-  if (to === 'harness/printable.ts' && from.startsWith('harness/')) return true;
+  // All parts share one JSON parser, one way to escape text, and one table of reasons.
+  if (['harness/printable.ts', 'harness/reasons.ts'].includes(to) && from.startsWith('harness/'))
+    return true;
   // Outside conformance, so that a process that only hands out jobs need not load all of that.
   if (to === 'harness/invalid-model.ts' && part === 'harness/conformance') return true;
-  if (to === 'harness/json.ts' || to === 'harness/reasons.ts') return from.startsWith('harness/');
+  if (to === 'harness/json.ts') return from.startsWith('harness/');
   if (part.startsWith('impl')) {
     return part === 'impl/runtime'
       ? other.startsWith('impl')

@@ -66,6 +66,11 @@ test.each<[string, Options<Actor>]>([
   );
 });
 
+test('one call whose own requests overlap is evidence', async () => {
+  const create = (env: Env) => ({ act: () => Promise.all([env.work(), env.work()]) });
+  expect(summary(await check({ create, calls: { act: {} }, clients: 1 }))).toBe('[ok]');
+});
+
 test('a refusal must not have taken effect', async () => {
   const create = (env: Env) => {
     const db = env.wrap('db', new MemoryStore());

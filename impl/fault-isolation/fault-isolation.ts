@@ -16,7 +16,8 @@ import { workerProgram } from './worker.ts';
 export function faultIsolation(options: Nodes & Partial<Limits>): Protocol {
   const config = configOf(options);
   const { controller, routers, cells, clients } = config;
-  const programs = new Programs([[controller, controllerProgram(config)]]);
+  const programs = new Programs();
+  programs.set(controller, controllerProgram(config));
   for (const router of routers) programs.set(router, routerProgram);
   for (const { store, workers, spares } of cells) {
     programs.set(store, storeProgram(config));

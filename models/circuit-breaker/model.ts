@@ -13,11 +13,19 @@ import { scenarios } from './scenarios.ts';
 import { clusterOf, link, replayed } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { oneCallEach, operator, settled, shardFaults, workload } from './workload.ts';
+import {
+  inTurn,
+  oneCallEach,
+  operator,
+  settled,
+  shardFaults,
+  threeProbes,
+  workload,
+} from './workload.ts';
 
 /** One failure opens a circuit, and one probe closes it. Callers have no timeout, as in the specification. */
-function smallest(clients: readonly NodeId[], shards: readonly string[]) {
-  const limits = { window: 1, threshold: 1, probes: 1, shardsMax: 1 };
+function smallest(clients: readonly NodeId[], shards: readonly string[], more = {}) {
+  const limits = { window: 1, threshold: 1, probes: 1, shardsMax: 1, ...more };
   return clusterOf({ clients, shards, limits, slowTicks: 20, coolDownTicks: 50 });
 }
 
@@ -66,6 +74,18 @@ export const model = defineModel({
     workload: (world) => [...oneCallEach(world), ...shardFaults(world).filter(isFailure)],
   },
   refineAlso: [
+    {
+      ...refined,
+      config: 'MCCircuitBreakerRefineProbes.cfg',
+      protocol: smallest(['alice', 'bob', 'carol'], ['s1'], { probes: 2 }),
+      workload: threeProbes,
+    },
+    {
+      ...refined,
+      config: 'MCCircuitBreakerRefineEvict.cfg',
+      protocol: smallest(['alice'], ['s1', 's2', 's3'], { window: 2, threshold: 2, shardsMax: 2 }),
+      workload: inTurn(['s1', 's2', 's1', 's3']),
+    },
     {
       ...refined,
       config: 'MCCircuitBreakerRefineForget.cfg',

@@ -41,6 +41,23 @@ export const oneCallEach = (world: World): readonly Event[] =>
     setupOf<Setup>(world).shards.map((shard) => ask(client, 'anything', shard)),
   );
 
+/** Alice calls these shards, one after the other. */
+export const inTurn =
+  (shards: readonly string[]) =>
+  (world: World): readonly Event[] =>
+    freeClients(world, shards.length).map((client) =>
+      ask(client, 'anything', shards[world.history.length] as string),
+    );
+
+/** One call, and three more while the circuit is half-open. */
+export function threeProbes(world: World): readonly Event[] {
+  const { length } = world.history;
+  const client = ['alice', 'alice', 'bob', 'carol'][length];
+  if (client === undefined || !freeClients(world).includes(client)) return [];
+  const mode = breakerOf(world)?.circuits.known.get('s1')?.mode;
+  return length === 0 || mode === 'half-open' ? [ask(client, 'anything', 's1')] : [];
+}
+
 /** Each healthy shard may fail, and each failing one may recover. */
 export function shardFaults(world: World): readonly Event[] {
   if (!world.nodes.get('service')?.up) return [];

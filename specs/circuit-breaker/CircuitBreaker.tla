@@ -136,14 +136,18 @@ Reject(c, s) ==
     /\ over' = over \cup {d \in {c} : d \in Once}
     /\ UNCHANGED <<healthy, circuit, target, answers>>
 
-\* A call ends exactly once.
+\* A call ends exactly once. If that leaves its circuit with nothing to lose,
+\* the breaker may evict it at once.
 End(c, ok) ==
     /\ c \in InFlight
     /\ Put(target[c], Count(circuit[target[c]], c, ok))
     /\ target' = [d \in InFlight \ {c} |-> target[d]]
     /\ over' = over \cup {d \in {c} : d \in Once}
     /\ answers' = {answer \in answers : answer.call # c}
-    /\ UNCHANGED <<healthy, used>>
+    /\ \/ UNCHANGED used
+       \/ /\ circuit'[target[c]] = Fresh("closed")
+          /\ used' = SelectSeq(used, LAMBDA t : t # target[c])
+    /\ UNCHANGED healthy
 
 \* The breaker receives the shard's reply.
 Result(c, ok) ==

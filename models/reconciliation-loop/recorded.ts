@@ -3,7 +3,7 @@ export const recorded = {
   states: {
     "MCReconciler.cfg": [1075, 3267, 33],
     "MCReconcilerAnyEdits.cfg": [3719, 8539, 25],
-    "MCReconcilerDisruption.cfg": [2741, 5245, 44],
+    "MCReconcilerDisruption.cfg": [15230, 31909, 44],
     "MCReconcilerLiveness.cfg": [2855, 11027, 27],
     "MCReconcilerRollback.cfg": [409, 778, 28],
     "MCAutoscaler.cfg": [527, 1936, 16],

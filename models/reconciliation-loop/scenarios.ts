@@ -1,4 +1,4 @@
-/** Scenarios of the reconciliation loop. A result lists the revisions: `+0a` creates pod 0 with image a, and `-0` removes it. */
+/** Scenarios of the reconciliation loop. A result lists the revisions: `+a` creates a pod with image a, and `-a` removes one. */
 import {
   arrive,
   arriveAndDie,
@@ -40,8 +40,8 @@ const changesOf =
         const added = is.pods.filter(({ uid }) => was.pods.every((pod) => pod.uid !== uid));
         const removed = was.pods.filter(({ uid }) => is.pods.every((pod) => pod.uid !== uid));
         return [
-          ...added.map(({ ordinal, image }) => `+${ordinal}${image}`),
-          ...removed.map(({ ordinal }) => `-${ordinal}`),
+          ...added.map(({ image }) => `+${image}`),
+          ...removed.map(({ image }) => `-${image}`),
         ];
       })
       .join(', ');
@@ -53,36 +53,36 @@ export const scenarios: readonly Scenario[] = [
     .play(user(remove('web', 'foreground')), converge)
     .expect(
       changesOf('web'),
-      'want 2a, +0a, +1a, want 2ab, -1, +1ab, -0, +0ab, deleting, -1, -0, gone',
+      'want 2a, +a, +a, want 2ab, -a, +ab, -a, +ab, deleting, -ab, -ab, gone',
     ),
   scenario('a controller misses every event, and repairs the set from a listing')
     .from('the Kubernetes API conventions: level-based behaviour')
     .play(user(apply('web', 2, 'a')), convergeAll, user(kill('web', 0)), user(apply('web', 3, 'a')))
     .play(user(apply('web', 0, 'a')), user(apply('web', 1, 'a')), loseAll)
     .play(timer('c1', 'resync'), arrive('Watch c1', 'Listing c1'), converge)
-    .expect(changesOf('web'), 'want 2a, +0a, +1a, -0, want 3a, want 0a, want 1a, -1, +0a'),
+    .expect(changesOf('web'), 'want 2a, +a, +a, -a, want 3a, want 0a, want 1a, -a, +a'),
   scenario(
     'a controller crashes after a create, restarts with an old cache, and creates no second pod',
   )
     .from('Kubernetes issue 59848; Sun et al. 2022')
     .play(loseAll, user(apply('web', 2, 'a')), arriveAndDie('Events c1'), restart('c1'))
     .play(arrive('Watch c1', 'Write c1', 'Events c1', 'Write c1'), converge)
-    .expect(changesOf('web'), 'want 2a, +0a, +1a'),
+    .expect(changesOf('web'), 'want 2a, +a, +a'),
   scenario("a second controller's late eviction does not hit the replacement")
     .from('Sun et al. 2022: stale state')
     .play(user(apply('web', 2, 'a')), convergeAll, user(apply('web', 2, 'ab')))
     .play(arrive('Events c1', 'Events c2', 'Write c1'), arrive('Events c1', 'Write c1'))
     .play(work(api, kubelet), arrive('Write c2'), convergeAll)
-    .expect(changesOf('web'), 'want 2a, +0a, +1a, want 2ab, -1, +1ab, -0, +0ab'),
+    .expect(changesOf('web'), 'want 2a, +a, +a, want 2ab, -a, +ab, -a, +ab'),
   scenario('an eviction is refused, because a pod has failed that the cache still shows')
     .from('a disruption budget that is checked where the pods are stored')
     .play(user(apply('web', 2, 'a')), convergeAll, user(apply('web', 2, 'ab')), crash('c2'))
     .play(arrive('Events c1'), user(kill('web', 0)), arrive('Write c1'), converge)
-    .expect(changesOf('web'), 'want 2a, +0a, +1a, want 2ab, -0, +0ab, -1, +1ab'),
+    .expect(changesOf('web'), 'want 2a, +a, +a, want 2ab, -a, +ab, -a, +ab'),
   scenario('the autoscaler waits for starting pods, and for a full window before it scales down')
     .from('the Horizontal Pod Autoscaler of Kubernetes')
     .play(user(apply('auto', 1, 'a')), convergeAll, sample('auto', 20, 1), work(api, autoscaler))
     .play(sample('auto', 20, 1), convergeAll, sample('auto', 10, 2), sample('auto', 20, 2))
     .play(sample('auto', 10, 2), convergeAll, sample('auto', 10, 2), convergeAll)
-    .expect(changesOf('auto'), 'want 1a, +0a, want 2a, +1a, want 1a, -1'),
+    .expect(changesOf('auto'), 'want 1a, +a, want 2a, +a, want 1a, -a'),
 ];

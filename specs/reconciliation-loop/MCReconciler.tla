@@ -58,8 +58,8 @@ NoPods(pods) == {}
 
 \* The status is written first, and the work is done afterwards.
 StatusFirst(g) ==
-    IF g.set = None THEN None
-    ELSE IF g.set.observedGeneration # g.set.generation THEN Status(g)
+    IF g.set = None THEN {}
+    ELSE IF g.set.observedGeneration # g.set.generation THEN {Status(g)}
     ELSE ManageSet(g)
 
 \* A controller acts when it gets an event, and at no other time.
@@ -67,8 +67,7 @@ OnlyOnEvent(c) ==
     /\ c \in up /\ cache[c].revision < Revision
     /\ cache' = [cache EXCEPT ![c] = CacheAt(@.revision + 1)]
     /\ LET groups == log[cache[c].revision + 1]
-       IN writes' = writes \cup {WriteFor(n, groups[n]) :
-                          n \in {m \in Name : Decision(groups[m]) # None}}
+       IN writes' = writes \cup UNION {WritesFor(n, groups[n]) : n \in Name}
     /\ UNCHANGED <<log, edits, up, crashes>>
 
 Never(c, n) == FALSE

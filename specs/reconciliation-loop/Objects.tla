@@ -49,11 +49,10 @@ IsStable(g) ==
           ~g.set.deleting /\ g.set.observedGeneration = g.set.generation
 
 (***************************************************************************)
-(* The decision: one write, or None.  It depends on nothing but the group. *)
+(* The writes that a controller may choose from, given only the group.     *)
 (***************************************************************************)
-Removal(kind, pods) ==
-    LET last == CHOOSE p \in pods : \A q \in pods : q.ordinal <= p.ordinal
-    IN [kind |-> kind, ordinal |-> last.ordinal, uid |-> last.uid]
+Removals(kind, pods) ==
+    {[kind |-> kind, ordinal |-> p.ordinal, uid |-> p.uid] : p \in pods}
 
 Status(g) == [kind |-> "status", observedGeneration |-> g.set.generation]
 
@@ -64,23 +63,22 @@ ManageSet(g) ==
     LET surplus == {p \in g.pods : p.ordinal \notin Wanted(g)}
         missing == Wanted(g) \ {p.ordinal : p \in g.pods}
         outdated == {p \in g.pods : p.image # g.set.image}
-    IN IF surplus # {} THEN Removal("delete", surplus)
-       ELSE IF g.set.deleting THEN [kind |-> "finalize"]
+    IN IF surplus # {} THEN Removals("delete", surplus)
+       ELSE IF g.set.deleting THEN {[kind |-> "finalize"]}
        ELSE IF missing # {}
-            THEN [kind |-> "create", image |-> g.set.image,
-                  ordinal |-> CHOOSE i \in missing : \A j \in missing : i <= j]
-       ELSE IF Unready(outdated) # {} THEN Removal("evict", Unready(outdated))
-       ELSE IF ~IsAvailable(g) THEN None
-       ELSE IF outdated # {} THEN Removal("evict", outdated)
-       ELSE IF g.set.observedGeneration # g.set.generation THEN Status(g)
-       ELSE None
+            THEN [kind : {"create"}, image : {g.set.image}, ordinal : missing]
+       ELSE IF Unready(outdated) # {} THEN Removals("evict", Unready(outdated))
+       ELSE IF ~IsAvailable(g) THEN {}
+       ELSE IF outdated # {} THEN Removals("evict", outdated)
+       ELSE IF g.set.observedGeneration # g.set.generation THEN {Status(g)}
+       ELSE {}
 
 Orphans(g) == {p \in g.pods : ~IsOwned(g, p)}
-GarbageCollect(g) == Removal("delete", Orphans(g))
+GarbageCollect(g) == Removals("delete", Orphans(g))
 
-Decision(g) ==
+Decisions(g) ==
     IF Orphans(g) # {} THEN GarbageCollect(g)
-    ELSE IF g.set = None THEN None
+    ELSE IF g.set = None THEN {}
     ELSE ManageSet(g)
 
 =============================================================================

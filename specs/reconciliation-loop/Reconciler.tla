@@ -97,11 +97,11 @@ Resync(c, r) ==
     /\ cache' = [cache EXCEPT ![c] = CacheAt(r)]
     /\ UNCHANGED <<log, writes, edits, up, crashes>>
 
-WriteFor(n, g) == [name |-> n, version |-> VersionOf(g), do |-> Decision(g)]
+WritesFor(n, g) == [name : {n}, version : {VersionOf(g)}, do : Decisions(g)]
 
 Reconcile(c, n) ==
-    /\ c \in up /\ Decision(cache[c].groups[n]) # None
-    /\ writes' = writes \cup {WriteFor(n, cache[c].groups[n])}
+    /\ c \in up
+    /\ \E w \in WritesFor(n, cache[c].groups[n]) : writes' = writes \cup {w}
     /\ UNCHANGED <<log, cache, edits, up, crashes>>
 
 (***************************************************************************)

@@ -75,12 +75,15 @@ export const model = defineModel({
   refineAlso: [
     {
       ...refined('RefineRestart', {}),
-      workload: scripted(goodBadGood.slice(0, 2)),
+      workload: scripted(goodBadGood('y').slice(0, 2)),
       faults: ['crash'],
       crashesMax: 2,
     },
     { ...refined('RefineCorrupt', {}), workload: scripted(goodGood, 1) },
-    { ...refined('RefineDeltas', { mode: 'deltas' }), workload: scripted(goodBadGood) },
+    {
+      ...refined('RefineDeltas', { mode: 'deltas', keys: replayed.keys, entriesMax: 2 }),
+      workload: scripted(goodBadGood('y', 'z')),
+    },
   ],
   run: {
     protocol: (servers?: number) => {

@@ -73,7 +73,11 @@ export function workload(callsMax: number, real?: Cluster): (world: World) => re
 }
 
 /** The scripts of MCConfigDistribution.tla. */
-export const goodBadGood = [publish(['x', 'a']), publish(['y', 'a']), publish(['x', null])];
+export const goodBadGood = (...keys: readonly string[]) => [
+  publish(['x', 'a']),
+  publish(...keys.map((key): [string, string] => [key, 'a'])),
+  publish(['x', null]),
+];
 export const goodGood = [publish(['x', 'a']), publish(['x', null], ['y', 'a'])];
 
 export function scripted(script: readonly Event[], corruptionsMax = 0) {

@@ -76,12 +76,15 @@ function hideCallsFromMocks(): void {
 
 export function adjustRunner(): void {
   hideCallsFromMocks();
+  // nyc moves the lines of the code that it measures.
+  if (process.env.NYC_CONFIG) process.setSourceMapsEnabled(true);
   if (!isMainThread) return;
   try {
     const script = realpathSync(process.argv[1]!).replaceAll('\\', '/');
     for (const [runner, given, flag] of flags)
       if (runner.test(script) && !process.argv.some((word) => given.test(word)))
         process.argv.push(flag);
+    if (script.endsWith('/nyc/bin/nyc.js')) process.argv.splice(2, 0, '--produce-source-map=true');
     extendMocha(script);
   } catch {
     // There is no script, or Mocha has another layout. Its timers are still paused.

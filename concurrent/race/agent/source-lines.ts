@@ -6,11 +6,13 @@ import { createHook } from 'node:async_hooks';
 import { isAbsolute } from 'node:path';
 import { locationOf } from '../../control/source-line.ts';
 import type { Place } from '../protocol.ts';
+import { sourceOf } from './source-maps.ts';
 import { current, type Work } from './work.ts';
 
 const framesMax = 60;
 /** The innermost line is often a wrapper of the driver, so its callers are kept too. */
 const placesMax = 3;
+const foreignFile = /\/node_modules\/|\/race-agent\.cjs$/;
 
 function capture(limit: number): Error {
   const usual = Error.stackTraceLimit;
@@ -30,21 +32,29 @@ function isOfHelper(frames: readonly string[], at: number): boolean {
 }
 
 /** It reads the text of the stack, so the source maps of a test runner apply. */
-function placesOf({ stack }: Error): readonly Place[] {
+function framesOf({ stack }: Error): readonly string[] {
   return String(stack)
     .split('\n')
-    .filter((_, at, frames) => !isOfHelper(frames, at))
-    .flatMap((frame) => locationOf(frame) ?? [])
-    .filter(({ path }) => !path.endsWith('/race-agent.cjs') && isAbsolute(path))
-    .filter(({ path }) => !path.includes('/node_modules/'))
-    .map(({ path, line }) => ({ file: path, line }));
+    .filter((frame, at, frames) => {
+      const { path = '' } = locationOf(frame) ?? {};
+      return isAbsolute(path) && !foreignFile.test(path) && !isOfHelper(frames, at);
+    });
 }
 
+function placeOf(frame: string): Place {
+  const { path, line } = locationOf(frame)!;
+  return sourceOf({ file: path, line }, Number(/(\d+)\)?$/.exec(frame)![1]));
+}
+
+/** A bundle may contain packages too. */
 export const placesOfError = (error: unknown): readonly Place[] =>
-  placesOf(Object(error)).slice(0, placesMax);
+  framesOf(Object(error))
+    .map(placeOf)
+    .filter(({ file }) => !foreignFile.test(file))
+    .slice(0, placesMax);
 
 /** Whether the caller of the calling function is the application's own code. */
-export const isCalledByApplication = (): boolean => placesOf(capture(4)).length > 0;
+export const isCalledByApplication = (): boolean => framesOf(capture(4)).length > 0;
 
 const hook = createHook({ init: () => void current.getStore()?.stacks?.push(capture(framesMax)) });
 let traced = 0;
@@ -59,6 +69,5 @@ export function trace(work: Work): () => void {
 }
 
 export function lastPlaces({ stacks = [] }: Work): readonly Place[] {
-  const last = stacks.findLast((stack) => placesOf(stack).length > 0);
-  return last === undefined ? [] : placesOf(last).slice(0, placesMax);
+  return placesOfError(stacks.findLast((stack) => placesOfError(stack).length > 0));
 }

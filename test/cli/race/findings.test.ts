@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
 import { root } from '../../../scripts/repository.ts';
@@ -19,6 +20,18 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(stdout).toContain("Repeat it:  npx lockstep race --only 'POST /users' -- ");
     expect(stdout).not.toContain('POST /orders:');
     expect(code).toBe(12);
+  });
+
+  test('names the source lines of a service that runs from a bundle', async () => {
+    const outfile = join(folder, 'dist/main.mjs');
+    const js = "const require = (await import('node:module')).createRequire(import.meta.url);";
+    const settings = { bundle: true, sourcemap: true, platform: 'node', format: 'esm' } as const;
+    buildSync({ ...settings, entryPoints: [shop], outfile, banner: { js } });
+    const ran = await race(folder, await newDatabase(), outfile, '--json', '--only', 'POST /users');
+    expect(resultOf(ran).races[0]!.steps[0]!.places[0]).toEqual({
+      file: join(root, 'examples/race/shop.js'),
+      line: 11,
+    });
   });
 
   test('passes if the races are accepted by name', async () => {

@@ -65,7 +65,9 @@ function adviceFor(
   };
   const isRead = (table: string): boolean =>
     sent.some(({ held: { statement } }) => !statement.mayWrite && mentions(statement.text!, table));
-  const doubled = tablesOf({ rows }).filter(isInsertedByBoth);
+  const hasMoreRows = (name: string): boolean =>
+    rows.reduce((sum, { table, surplus }) => sum + (table === name ? surplus : 0), 0) > 0;
+  const doubled = tablesOf({ rows }).filter(isInsertedByBoth).filter(hasMoreRows);
   const checked = doubled.filter(isRead);
   if (crash !== undefined)
     return `Catch the error, and answer the request.\nTo avoid the error, ${lock}.`;

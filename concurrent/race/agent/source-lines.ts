@@ -6,7 +6,7 @@ import { createHook } from 'node:async_hooks';
 import { isAbsolute } from 'node:path';
 import { locationOf } from '../../control/source-line.ts';
 import type { Place } from '../protocol.ts';
-import { sourceOf } from './source-maps.ts';
+import { exists, pathOf, sourceOf } from './source-maps.ts';
 import { current, type Work } from './work.ts';
 
 const framesMax = 60;
@@ -31,19 +31,22 @@ function isOfHelper(frames: readonly string[], at: number): boolean {
   );
 }
 
+const fileOf = (frame: string): string => pathOf(locationOf(frame)!.file.replace(/\?.*/, ''));
+
 /** It reads the text of the stack, so the source maps of a test runner apply. */
 function framesOf({ stack }: Error): readonly string[] {
   return String(stack)
     .split('\n')
     .filter((frame, at, frames) => {
       const { path = '' } = locationOf(frame) ?? {};
-      return isAbsolute(path) && !foreignFile.test(path) && !isOfHelper(frames, at);
+      if (!isAbsolute(path) || foreignFile.test(path) || isOfHelper(frames, at)) return false;
+      return exists(fileOf(frame));
     });
 }
 
 function placeOf(frame: string): Place {
-  const { path, line } = locationOf(frame)!;
-  return sourceOf({ file: path, line }, Number(/(\d+)\)?$/.exec(frame)![1]));
+  const { line } = locationOf(frame)!;
+  return sourceOf({ file: fileOf(frame), line }, Number(/(\d+)\)?$/.exec(frame)![1]));
 }
 
 /** A bundle may contain packages too. */

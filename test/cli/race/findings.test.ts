@@ -34,6 +34,12 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     });
   });
 
+  test('names only files that exist, and advises an index only against extra rows', async () => {
+    const { stdout } = await race(folder, await newDatabase(), fixture('positions'));
+    expect(stdout).toMatch(/positions\.js:12.*A write rests on a read that was out of date/s);
+    expect(stdout).not.toContain('orm.ts');
+  });
+
   test('passes if the races are accepted by name', async () => {
     const flags = ['--accept', 'POST /users', '--accept', 'POST /orders', '--json'];
     const ran = await race(folder, await newDatabase(), shop, ...flags);

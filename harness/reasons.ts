@@ -15,7 +15,7 @@ const unknownInTests = {
   'real-io': {
     meaning:
       'The code used real I/O or a thread, which Lockstep cannot schedule. That includes HTTP/2, gRPC and SQLite drivers.',
-    advice: 'Reach it through env.wrap, env.database or env.host.',
+    advice: 'Use env.wrap with real: true, env.database or env.host.',
   },
   'real-timer': {
     meaning: 'A module saved a real timer function when it was imported.',
@@ -266,7 +266,7 @@ const vacuousInCommands = {
   },
   'nothing-raced': {
     meaning: '[`race`](../race.md) found no pair of requests to race.',
-    advice: 'Run tests whose requests write to the database.',
+    advice: 'Check that your tests ran, and that their requests write to the database.',
   },
 } as const satisfies Reasons;
 

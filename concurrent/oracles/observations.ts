@@ -30,7 +30,7 @@ const outcomesMax = 2000;
 const successorsMax = 20_000;
 const candidatesMax = 1000;
 
-const withinChanges = 'The state was observed only when the code yielded to the event loop.';
+const withinChanges = 'The state was observed only where the code awaited or returned.';
 
 const joinedWrites =
   'Where TCP had joined several writes, each was allowed the steps of one change.';

@@ -75,7 +75,7 @@ test("the README's cache fails with the report that it shows", async () => {
   const [, code = '', shown = ''] = /```js\n(.*?)```.*?```text\n(.*?)\n```/s.exec(readme) ?? [];
   const own = new OwnFolder();
   try {
-    const file = join(own.path, 'cache.mjs');
+    const file = join(own.path, 'demo.mjs');
     writeFileSync(file, code.replace('lockstep/concurrent', `${root}/concurrent/concurrent.ts`));
     const { message } = await import(pathToFileURL(file).href).catch((error) => error);
     expect(message?.split('\n\nTo repeat')[0]).toBe(shown);

@@ -98,7 +98,7 @@ test.each([[{}], [{ left: 2 }], [undefined]])('a constant %j is vacuous', async 
 test('an ok names liveness, hidden variables and the actions that no run took', async () => {
   expect((await counting([1])).remarks).toEqual([
     'Not checked: PROPERTY LargeProp of Stride. A checked PROPERTY has the form []P or [][A]_v, alone or under \\A.',
-    'The state was observed only when the code yielded to the event loop.',
+    'The state was observed only where the code awaited or returned.',
     'Not observed, but inferred: stride of Stride.',
     'No run was seen to take Add.',
   ]);
@@ -254,7 +254,7 @@ describe('the replicated service', () => {
     expect(summary(result)).toBe('[ok]');
     expect(result.remarks).toEqual([
       expect.stringContaining('share the variables of modules'),
-      'The state was observed only when the code yielded to the event loop.',
+      'The state was observed only where the code awaited or returned.',
       'Not observed, but inferred: votes, started of Replication.',
       'Where observe returned undefined, the last value was assumed: view, lastNormal, log, logged, commit.',
     ]);

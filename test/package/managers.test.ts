@@ -60,7 +60,7 @@ describe.runIf(isNightly && Number.parseInt(process.versions.node, 10) >= 22)('i
 
     const checked = 'npx lockstep check two-phase-commit --config MCTCommit.cfg';
     expect(shell(project, version, checked)).toMatch(/^\[ok\] MCTCommit\.cfg/);
-    writeFileSync(join(project, 'cache.mjs'), example);
-    expect(run(project, process.execPath, 'cache.mjs').stderr).toContain('[violation] after');
+    writeFileSync(join(project, 'demo.mjs'), example);
+    expect(run(project, process.execPath, 'demo.mjs').stderr).toContain('[violation] after');
   });
 });

@@ -195,8 +195,9 @@ function outcomeOf(moves: Moves): Outcome {
 }
 
 function infersHiddenSteps({ spec, trace, unloggedMax }: Moves): boolean {
+  if (trace.isObserved !== true || unloggedMax === 0) return false;
   const last = trace.events.at(trace.events.length - 1);
-  return trace.isObserved === true && unloggedMax > 0 && !(last && isWholeState(spec, last.after));
+  return !(last && isWholeState(spec, last.after));
 }
 
 function isOpen(trace: Trace): boolean {

@@ -116,7 +116,12 @@ function hierarchy(config: string, bounds: Bounds): RefineScopeDefinition {
   };
 }
 
-function purgeLog(config: string, edges: readonly NodeId[], purges: number): RefineScopeDefinition {
+function purgeLog(
+  config: string,
+  edges: readonly NodeId[],
+  purges: number,
+  size = 1,
+): RefineScopeDefinition {
   const pops = edges.map((edge) => [edge]);
   const workload = (world: World): readonly Event[] => {
     const state = world.nodes.get(shield)?.state as Shield | undefined;
@@ -135,7 +140,7 @@ function purgeLog(config: string, edges: readonly NodeId[], purges: number): Ref
   return {
     config,
     mapping: purgeLogMapping,
-    protocol: cluster({ pops, clients: [], logMax: 1, batchMax: 1 }, true),
+    protocol: cluster({ pops, clients: [], logMax: size, batchMax: size }, true),
     options: { network: 'set' },
     workload,
     faults: ['crash'],
@@ -230,6 +235,7 @@ export const refineAlso: readonly RefineScopeDefinition[] = [
   }),
   hierarchy('CdnHierarchyRefineFaults.cfg', { ...oneEdge, requests: 1, hasFaults: true }),
   purgeLog('MCPurgeLogRefine.cfg', ['e1'], 2),
+  purgeLog('MCPurgeLogRefineBatch.cfg', ['e1'], 2, 2),
   purgeLog('MCPurgeLogRefineEdges.cfg', ['e1', 'e2'], 1),
   routing('MCOverlayRoutingRefine.cfg', 3, 0),
   routing('MCOverlayRoutingRefineCrashLarge.cfg', 3, 1),

@@ -56,11 +56,13 @@ AppendPurge ==
 
 IsTruncated(e, after) == acked[e] < after
 
+\* A batch need not be full.
 SendBatch(e) ==
     /\ acked[e] < head
     /\ LET after == Max(acked[e], head - LogMax)
-       IN batches' = batches \cup
-            {[dest |-> e, after |-> after, upTo |-> Min(head, after + BatchMax),
+       IN \E upTo \in (after + 1)..Min(head, after + BatchMax) :
+          batches' = batches \cup
+            {[dest |-> e, after |-> after, upTo |-> upTo,
               truncated |-> IsTruncated(e, after)]}
     /\ UNCHANGED <<head, acked, waiting, confirmed, applied, acks, crashes>>
 

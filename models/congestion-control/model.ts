@@ -1,5 +1,5 @@
 /** Congestion control: what is checked, the expected results, and how much must happen to count as evidence. */
-import { defineModel, usualFaults, type WorldOptions } from 'lockstep/model';
+import { defineModel, type Protocol, usualFaults, type WorldOptions } from 'lockstep/model';
 import { intactTransfers } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -8,7 +8,7 @@ import { checksOf } from './properties.ts';
 import { recorded } from './recorded.ts';
 import { samplingMapping } from './sampling-mapping.ts';
 import { scenarios } from './scenarios.ts';
-import { dropping, marking, replayed, running, setting } from './scopes.ts';
+import { dropping, droppingLater, marking, replayed, running, setting } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, few, load, settled, status } from './workload.ts';
@@ -22,6 +22,16 @@ const unreliable: WorldOptions = {
   network: 'copies',
   link: (source) => (source === 'gateway' ? reliable : anyRoute),
 };
+
+const refined = (name: string, protocol: Protocol, packets: number) => ({
+  config: `MCCongestionControlRefine${name}.cfg`,
+  protocol,
+  options: inOrder,
+  workload: few(packets),
+  faults: [],
+  crashesMax: 0,
+  worldsMax: 30_000,
+});
 
 export const model = defineModel({
   name: 'congestion-control',
@@ -69,26 +79,8 @@ export const model = defineModel({
   },
   run: { protocol: () => running, workload: load, status },
   requiredSteps: 'fair',
-  refine: {
-    config: 'MCCongestionControlRefineDrop.cfg',
-    protocol: dropping,
-    options: inOrder,
-    workload: few(3),
-    faults: [],
-    crashesMax: 0,
-    worldsMax: 30_000,
-  },
-  refineAlso: [
-    {
-      config: 'MCCongestionControlRefineMark.cfg',
-      protocol: marking,
-      options: inOrder,
-      workload: few(2),
-      faults: [],
-      crashesMax: 0,
-      worldsMax: 30_000,
-    },
-  ],
+  refine: refined('Drop', dropping, 3),
+  refineAlso: [refined('Mark', marking, 2), refined('Duplicates', droppingLater, 4)],
   condition: intactTransfers,
   scenarios,
   evidence: {

@@ -43,6 +43,12 @@ const alone: Setting = {
 };
 
 export const dropping = congestionControl({ ...alone, queueMax: 1, markThreshold: 1 });
+export const droppingLater = congestionControl({
+  ...alone,
+  queueMax: 2,
+  markThreshold: 2,
+  duplicateThreshold: 2,
+});
 export const marking = congestionControl({ ...alone, queueMax: 9, markThreshold: 1 });
 
 /** Sizes of real senders, and a link that carries 100 packets a second. */

@@ -165,7 +165,7 @@ export const refineCrashLarge: RefineScopeDefinition = {
   config: 'MCDnsResolutionRefineCrashLarge.cfg',
 };
 
-/** Two changes move to a secondary in batches of one, while it retries and its copy expires. */
+/** Three changes move to a secondary in batches of two, while it retries and its copy expires. */
 export const refineTransfer: RefineScopeDefinition = {
   config: 'MCZoneTransferRefine.cfg',
   mapping: transferMapping,
@@ -174,16 +174,18 @@ export const refineTransfer: RefineScopeDefinition = {
       ...fixed,
       stubs: [],
       zones: new Map([['', ['ns', 'ns2']]]),
-      batchMax: 1,
+      batchMax: 2,
       refreshesMax: 3,
     }),
   ),
   options: { network: 'set', link: () => ({ order: 'fifo', lossy: false, duplicating: false }) },
   workload(world) {
     const made = callsOf(world, 'ns');
-    return ['a', 'b'].slice(0, made < 2 ? made + 1 : 0).map((name) => publish(address('1'), name));
+    return ['a', 'b', 'c']
+      .slice(0, made < 3 ? made + 1 : 0)
+      .map((name) => publish(address('1'), name));
   },
   faults: [],
   crashesMax: 0,
-  worldsMax: 5_000,
+  worldsMax: 10_000,
 };

@@ -105,6 +105,7 @@ export const model = defineModel({
   requiredSteps: 'fair',
   refine: refined('RefineFlood', { clients }, addThird),
   refineAlso: [
+    refined('RefineTables', { clients, trackedMax: 2, halfOpenMax: 2 }, addThird),
     refined(
       'Refine',
       { balancers: replayed.balancers, daisyChaining: true },

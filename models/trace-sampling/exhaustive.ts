@@ -67,15 +67,7 @@ function part(
   return { ...protocol, nodes, clients: [], program, validateInput: () => undefined };
 }
 
-const small = {
-  ...fixed,
-  tailPercent: 0,
-  bufferMax: 2,
-  cacheMax: 1,
-  outboxMax: 2,
-  batchMax: 1,
-  attemptsMax: 1,
-};
+const small = { ...fixed, tailPercent: 0, bufferMax: 2, outboxMax: 2, attemptsMax: 1 };
 
 function exportOf(traceId: string, name: string, isError: boolean): Event {
   const place = {
@@ -90,30 +82,33 @@ function exportOf(traceId: string, name: string, isError: boolean): Event {
 }
 
 /** `ThreeSpans` of MCTailSampling.tla, and the store's acknowledgement. */
-function spans({ nodes }: World): readonly Event[] {
+function spans({ nodes }: World, batchMax: number): readonly Event[] {
   const collector = nodes.get('c1')?.state as Collector | undefined;
   if (collector === undefined) return [];
   const ids = collector.outboxes
     .get(storeNode)
-    ?.items.slice(0, 1)
+    ?.items.slice(0, batchMax)
     .map(({ id }) => id);
   const acks =
     ids === undefined ? [] : [input('c1', { type: 'Ack', source: storeNode, dest: 'c1', ids })];
   return [exportOf('1', '1', false), exportOf('1', '2', true), exportOf('2', '1', true), ...acks];
 }
 
-const oneCollector = part(small, ['c1'], (state: Collector) => ({
-  ...state,
-  buffer: renumbered(state.buffer),
-  decisions: renumbered(state.decisions),
-}));
+/** A collector never reads the clock. */
+const oneCollector = (size: number): Protocol => ({
+  ...part({ ...small, cacheMax: size, batchMax: size }, ['c1'], (state: Collector) => ({
+    ...state,
+    buffer: renumbered(state.buffer),
+    decisions: renumbered(state.decisions),
+  })),
+  readsClock: false,
+});
 
 export const refine: RefineScopeDefinition = {
   config: 'MCTailSamplingRefine.cfg',
-  // A collector never reads the clock.
-  protocol: { ...oneCollector, readsClock: false },
+  protocol: oneCollector(1),
   options: {},
-  workload: spans,
+  workload: (world) => spans(world, 1),
   faults: ['crash'],
   crashesMax: 1,
   worldsMax: 20_000,
@@ -160,6 +155,12 @@ const listener: AnyProgram = {
 };
 
 export const refineAlso: readonly RefineScopeDefinition[] = [
+  {
+    ...refine,
+    config: 'MCTailSamplingRefineBatch.cfg',
+    protocol: oneCollector(2),
+    workload: (world) => spans(world, 2),
+  },
   {
     config: 'MCTraceContextRefine.cfg',
     mapping: contextMapping,

@@ -46,5 +46,5 @@ test('a process that ends in the middle of a part is no result', async () => {
   pool = partPool(1);
   const cut = pool.run(refine('raft'), deaf);
   pool.close();
-  await expect(cut).rejects.toThrow('the process for refine raft exited: SIGTERM');
+  await expect(cut).rejects.toThrow('the process for refine raft exited: SIGKILL');
 });

@@ -164,19 +164,12 @@ async function replayList(
     : await withSpec(model, (spec) => accountsOfEvents(model, spec, events));
   const verdict = failure ? 'violation' : unjudged === undefined ? passed : 'unknown';
   const reasonCode = codeFor(verdict, { unknown: 'undecided-history', vacuous: 'events-skipped' });
+  const exitCode = exitCodeOf(verdict);
   const backup = options.upgrade && older && file ? saveUpgraded(file, run, older) : undefined;
   if (json === true) {
     const found = failure === undefined ? { failureOfWholeList, accounts, unjudged } : { failure };
     const counts = { events: events.length, ignored: left.length, leftOut: left };
-    printJson({
-      verdict,
-      reasonCode,
-      exitCode: exitCodeOf(verdict),
-      ...counts,
-      older,
-      backup,
-      ...found,
-    });
+    printJson({ verdict, reasonCode, exitCode, ...counts, older, backup, ...found });
   } else if (options.mermaid !== true) {
     for (const line of older ? olderListLines(older, backup) : []) print(plain(line));
     for (const line of leftOutLines(left, events.length)) print(line);
@@ -201,7 +194,7 @@ async function replayList(
       );
   }
   if (options.open === true) await stepThrough(name, failure ?? run);
-  return exitCodeOf(verdict);
+  return exitCode;
 }
 
 /**

@@ -6,9 +6,10 @@ import {
   isAsExpected,
   type PartResult,
   type ProtocolResult,
+  partTable,
   type Verdict,
 } from '../../harness/conformance/api.ts';
-import { type Codes, codeFor, type ReasonCode } from '../../harness/reasons.ts';
+import { codeFor, type ReasonCode } from '../../harness/reasons.ts';
 import { exitCodes } from './exit-codes.ts';
 
 interface Search {
@@ -29,21 +30,10 @@ export function reasonOfChecks(
   results: readonly CheckResult[],
 ): ReasonCode | undefined {
   const cause = results.find((result) => result.verdict === verdict && !isAsExpected(result));
-  return reasonOfSearch(cause ?? { verdict, exitCode: exitCodes.system });
+  return cause === undefined ? codeFor(verdict, partTable.check.codes) : reasonOfSearch(cause);
 }
 
 type SearchingPart = Exclude<CheckingPart, 'check'>;
-
-const ofRuns: Codes = { unknown: 'undecided-history', vacuous: 'too-little-evidence' };
-const ofWorlds: Codes = { unknown: 'search-limit', vacuous: 'too-little-evidence' };
-const codesOfParts: Readonly<Record<SearchingPart, Codes>> = {
-  replay: ofRuns,
-  fuzz: ofRuns,
-  refine: ofWorlds,
-  drive: ofWorlds,
-  soak: { unknown: 'soak-unfinished', vacuous: 'too-little-evidence' },
-  mutants: { unknown: 'broken-mutant', vacuous: 'weak-checks' },
-};
 
 export function reasonOfPart(
   part: SearchingPart,
@@ -51,7 +41,7 @@ export function reasonOfPart(
 ): ReasonCode | undefined {
   // Any other failure is a violation.
   if (verdict === 'unknown' && failure !== undefined) return 'inconsistent-check';
-  return codeFor(verdict, codesOfParts[part]);
+  return codeFor(verdict, partTable[part].codes);
 }
 
 /** The reason of the first part that has the protocol's verdict. */

@@ -8,21 +8,8 @@ import type { FuzzResult } from '../result/fuzz-result.ts';
 import type { AutomaticResult, MutantResult, MutantsResult } from '../result/mutants-result.ts';
 import type { CheckResult, DriveResult, RefineResult, ReplayResult } from '../result/result.ts';
 import type { SoakResult } from '../result/soak-result.ts';
-import type { CheckingPart, PartResult } from '../result/verify-result.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
-
-export const partViews: {
-  readonly [P in CheckingPart]: (result: PartResult<P>, isOpen: boolean) => Markup;
-} = {
-  check: checkPart,
-  replay: replayPart,
-  fuzz: fuzzPart,
-  refine: refinePart,
-  drive: drivePart,
-  soak: soakPart,
-  mutants: mutantsPart,
-};
 
 /** A collapsible part, with the summary that stays visible. */
 function part(
@@ -32,7 +19,7 @@ function part(
   return markup`<details class="part"${isOpen ? markup` open` : ''}><summary><h3>${name} <small>${words}</small></h3></summary>${inside}</details>`;
 }
 
-function fuzzPart(result: FuzzResult, isOpen: boolean): Markup {
+export function fuzzPart(result: FuzzResult, isOpen: boolean): Markup {
   const { runs, checkedRuns, events, operations, states } = result;
   return part(
     { name: 'fuzz', words: `a guided search of ${count(events)} events`, isOpen },
@@ -40,7 +27,7 @@ function fuzzPart(result: FuzzResult, isOpen: boolean): Markup {
   );
 }
 
-function soakPart(result: SoakResult, isOpen: boolean): Markup {
+export function soakPart(result: SoakResult, isOpen: boolean): Markup {
   const { runs, successes, bounds, notChecked } = result;
   const words = `${count(successes)} successes in ${count(runs)} long runs under load and faults`;
   const rows = bounds.map(
@@ -55,7 +42,7 @@ function soakPart(result: SoakResult, isOpen: boolean): Markup {
   );
 }
 
-function checkPart(results: readonly CheckResult[], isOpen: boolean): Markup {
+export function checkPart(results: readonly CheckResult[], isOpen: boolean): Markup {
   const words = `the specification, model-checked in ${results.length === 1 ? 'one configuration' : `${results.length} configurations`}`;
   return part(
     { name: 'check', words, isOpen },
@@ -92,7 +79,7 @@ ${more === undefined ? '' : markup`<details><summary>counterexample</summary>${f
 <td class="names">${properties.join(' ')}</tr>`;
 }
 
-function replayPart(result: ReplayResult, isOpen: boolean): Markup {
+export function replayPart(result: ReplayResult, isOpen: boolean): Markup {
   const { histories, events, operations, outcomes, faults, actions, seed } = result;
   const kinds = Object.entries(faults).map(([name, { injected, bitten: effective }]) => ({
     name,
@@ -166,7 +153,7 @@ function shares(all: readonly Share[]): Markup {
   )}</table>`;
 }
 
-function refinePart(result: RefineResult, isOpen: boolean): Markup {
+export function refinePart(result: RefineResult, isOpen: boolean): Markup {
   const { worlds, specStates, steps, explained, edges, missing } = result;
   const { remarks = [] } = result;
   const words = `${count(worlds)} worlds of the code, ${count(specStates)} states of the specification`;
@@ -184,7 +171,7 @@ ${missing.map(({ action, args, state, instead }) => markup`<p class="short">no s
   );
 }
 
-function drivePart({ cover, walks }: DriveResult, isOpen: boolean): Markup {
+export function drivePart({ cover, walks }: DriveResult, isOpen: boolean): Markup {
   const { asked, taken, operations, actions, never } = walks;
   const bar = Object.entries(actions).map(([name, tally]) => ({
     name,
@@ -205,7 +192,7 @@ ${missing.map(({ action, args, why, instead, state }) => markup`<p class="short"
   );
 }
 
-function mutantsPart(
+export function mutantsPart(
   { mutants, killed, total, automatic, skipped }: MutantsResult,
   isOpen: boolean,
 ): Markup {

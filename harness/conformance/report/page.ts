@@ -16,8 +16,8 @@ import { fails, failuresOf, findingsOf, secondsOf } from './findings.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
 import { badge, filtered, filterScript, overview } from './overview.ts';
-import { partViews } from './page-parts.ts';
 import { pageStyle } from './page-style.ts';
+import { partTable } from './part-table.ts';
 import { spaceTime } from './space-time.ts';
 
 export interface PageAbout {
@@ -75,7 +75,7 @@ ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failu
     const result = protocol[part];
     if (result === undefined || protocol.omitted?.includes(part)) return undefined;
     const own = withoutRun.filter((each) => each.part === part);
-    const view = partViews[part](result as never, own.length > 0 || (isAlone && !first));
+    const view = partTable[part].view(result as never, own.length > 0 || (isAlone && !first));
     return markup`${view}${own.map(({ summary }) => markup`<p class="short">${summary}</p>`)}
 ${part === 'replay' && samplePart(protocol, `${diagram}-sample`)}`;
   });

@@ -1,5 +1,6 @@
-/** The table of checks: for each part of a verification, its claim, its findings, and the command that repeats it. */
+/** The table of checks: for each part of a verification, its claim, its findings, its view on the page, and the command that repeats it. */
 
+import type { Codes } from '../../reasons.ts';
 import { outdatedPatches, survives } from '../mutants/outdated.ts';
 import { describeFinding, isAsExpected, verdictOfChecks } from '../result/expectation.ts';
 import type { AutomaticResult, MutantResult } from '../result/mutants-result.ts';
@@ -7,6 +8,16 @@ import type { CheckResult, Failure, Verdict } from '../result/result.ts';
 import type { Place } from '../result/scene.ts';
 import type { SoakFailure, SoakResult } from '../result/soak-result.ts';
 import type { CheckingPart, PartResult } from '../result/verify-result.ts';
+import type { Markup } from './markup.ts';
+import {
+  checkPart,
+  drivePart,
+  fuzzPart,
+  mutantsPart,
+  refinePart,
+  replayPart,
+  soakPart,
+} from './page-parts.ts';
 
 export interface Problem {
   /** `ok` for a warning, which does not change the verdict. */
@@ -37,6 +48,9 @@ export type Flags = Readonly<Record<string, string | number | boolean | undefine
 
 interface Entry<Result> {
   readonly claim: string;
+  /** The reasons for its `unknown` and `vacuous`, unless the result has a more specific one. */
+  readonly codes: Codes;
+  readonly view: (result: Result, isOpen: boolean) => Markup;
   readonly cases: (result: Result) => readonly Case[];
   /** The failure whose events repeat the result in `replay`, if there is one. */
   readonly replayed?: (result: Result) => Failure | undefined;
@@ -44,15 +58,22 @@ interface Entry<Result> {
   readonly flags: (result: Result, asked: Flags) => Flags;
 }
 
+const ofRuns: Codes = { unknown: 'undecided-history', vacuous: 'too-little-evidence' };
+const ofWorlds: Codes = { unknown: 'search-limit', vacuous: 'too-little-evidence' };
+
 /** In the order in which findings are reported. A soak that fails can make mutants survive, so it goes before them. */
 export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } = {
   check: {
     claim: 'The specification has the properties of its configuration, with the recorded counts.',
+    codes: { unknown: 'no-result', vacuous: 'holds-vacuously' },
+    view: checkPart,
     cases: (all) => (all.length === 0 ? [empty('check has nothing to run')] : all.map(ofConfig)),
     flags: (all) => ({ config: all.find((each) => !isAsExpected(each))?.config }),
   },
   replay: {
     claim: 'Every step of a random history of the code is allowed by the specification.',
+    codes: ofRuns,
+    view: replayPart,
     cases: (result) => [ofSearch(result, 'evidence:')],
     replayed: repeatable,
     flags({ failure, seed, rounds, histories, depth }, asked) {
@@ -65,6 +86,8 @@ export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } =
   },
   refine: {
     claim: 'Code and specification allow the same steps, at small bounds.',
+    codes: ofWorlds,
+    view: refinePart,
     cases: (result) => [
       ofSearch(result, 'refine:', [
         ...(result.verdict === 'unknown' ? [unfinished] : []),
@@ -75,6 +98,8 @@ export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } =
   },
   drive: {
     claim: 'The code can follow the behaviours of the specification.',
+    codes: ofWorlds,
+    view: drivePart,
     cases(result) {
       const untaken = result.cover?.untaken.map((one) => `${one.action}${one.args}: ${one.why}`);
       return [ofSearch(result, 'refine:', untaken)];
@@ -83,12 +108,16 @@ export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } =
   },
   fuzz: {
     claim: 'A guided search finds no run that violates a requirement.',
+    codes: ofRuns,
+    view: fuzzPart,
     cases: (result) => [ofSearch(result, 'evidence:')],
     replayed: repeatable,
     flags: ({ seed, events }, asked) => ({ seed, events, jobs: 1, ...asked }),
   },
   soak: {
     claim: 'Long runs under load and lasting faults meet the bounds of the model.',
+    codes: { unknown: 'soak-unfinished', vacuous: 'too-little-evidence' },
+    view: soakPart,
     cases(result) {
       const { seconds, problems } = ofSearch(result, 'defineSoak(');
       const failed = gravestFirst(result).map((failure): Problem => {
@@ -105,6 +134,8 @@ export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } =
   },
   mutants: {
     claim: 'Every mutant is killed.',
+    codes: { unknown: 'broken-mutant', vacuous: 'weak-checks' },
+    view: mutantsPart,
     cases({ skipped, total, mutants, automatic }) {
       if (skipped) return [{ seconds: 0, skipped: 'another part found a violation', problems: [] }];
       const named = total === 0 ? [empty(noMutants)] : mutants.map(ofMutant);

@@ -22,7 +22,8 @@ const { workerData: cells } = require('node:worker_threads');
 const used = () => { const { user, system } = process.cpuUsage(); return (user + system) / 1000; };
 let turn, since;
 const poll = setInterval(() => {
-  const [current, limit] = [Atomics.load(cells, ${turnCell}), Atomics.load(cells, ${limitCell})];
+  const current = Atomics.load(cells, ${turnCell});
+  const limit = Atomics.load(cells, ${limitCell});
   if (current !== turn || limit === 0) [turn, since] = [current, used()];
   if (limit === 0 || used() - since < limit) return;
   since = Infinity;

@@ -8,7 +8,7 @@ import type { FailureFlags } from './verify/failure-output.ts';
 import { runAlone } from './verify/part-command.ts';
 import { printPart } from './verify/protocol-report.ts';
 
-type Options = Pick<SoakOptions, 'seed' | 'runs' | 'run' | 'scale'> &
+type Options = Pick<SoakOptions, 'seed' | 'runs' | 'run' | 'scale' | 'growth'> &
   FailureFlags & { readonly update?: boolean };
 
 function costsOf({ bounds }: SoakResult): Record<string, number> {
@@ -24,10 +24,16 @@ function costsOf({ bounds }: SoakResult): Record<string, number> {
 
 /** Returns the exit code. */
 export async function soak(name: string, options: Options): Promise<number> {
-  const { seed, runs, run, scale, json, update } = options;
+  const { seed, runs, run, scale, growth, json, update } = options;
   const record = update === true ? recorderOf(await locateModel(name)) : undefined;
   const line = progressUnless(json, `soak ${name}`);
-  const result = await runAlone('soak', name, { seed, runs, run, scale, update }, line, options);
+  const result = await runAlone(
+    'soak',
+    name,
+    { seed, runs, run, scale, growth, update },
+    line,
+    options,
+  );
   if (result.verdict === 'ok') record?.({ costs: costsOf(result) });
   return printPart('soak', name, result, options);
 }

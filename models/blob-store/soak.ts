@@ -101,6 +101,7 @@ export const soak = defineSoak({
   ticks: 300,
   settleTicks: 400,
   stress: { extended: true, build: blobStore },
+  growth: { 'stored data': { bytes: 1, why: 'the custodian surveys all extents' } },
   bounds: {
     starvationTicks: operationTicks,
     failoverTicks: managerTicks,

@@ -121,6 +121,13 @@ export const soak = defineSoak({
   settleTicks: ({ size, fanout = size }) =>
     Math.max(100, 2 * roundsPerPeer(size, fanout) * repairTicks),
   stress: { extended: true, build: broadcastGroup, adaptsToDelay: true },
+  growth: {
+    servers: {
+      steps: 2,
+      bytes: 3,
+      why: 'every node relays each message to all others, with a vector clock',
+    },
+  },
   bounds: {
     recoveryTicks: (setting) => catchUpTicks(setting) + thinkTicks + roundTripTicks,
     failoverTicks: repairTicks + thinkTicks + 2 * roundTripTicks,

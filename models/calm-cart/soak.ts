@@ -43,6 +43,7 @@ export const soak = defineSoak({
   ticks: 120,
   condition: true,
   stress: { extended: true, build: calmCart },
+  growth: { servers: { steps: 2, bytes: 2, why: 'every replica relays each fact to all others' } },
   bounds: {
     starvationTicks: operationTicks,
     // One timeout at the failed replica. A checkout that waits for a fact may move there, and on again.

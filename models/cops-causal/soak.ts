@@ -50,6 +50,12 @@ export const soak = defineSoak({
       return (later) => shardsIn(later).every(({ store }) => store.checkpoint >= newest);
     },
   },
+  growth: {
+    'outage length': {
+      state: 1,
+      why: 'a shard keeps each write until the other data centres have it',
+    },
+  },
   bounds: {
     starvationTicks: operationTicks,
     failoverTicks: operationTicks,

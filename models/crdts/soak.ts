@@ -120,6 +120,7 @@ export const soak = defineSoak({
     extended: true,
     build: ({ schema: types, replicas, ...options }) => crdts(types, replicas, options),
   },
+  growth: { servers: { bytes: 2, why: 'every message to a peer has a version vector' } },
   bounds: {
     // A replica answers at once, as soon as it has an incarnation.
     recoveryTicks: thinkTicks + 2,

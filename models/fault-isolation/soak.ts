@@ -130,6 +130,9 @@ export const soak = defineSoak({
     extended: true,
     build: (options, setting) => withSetup(faultIsolation(options), clusterFor(setting)),
   },
+  growth: {
+    clients: { waived: 'each client is a tenant, and only the listed tenants have a cell' },
+  },
   bounds: {
     starvationTicks,
     failoverTicks,

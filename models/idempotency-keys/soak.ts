@@ -52,6 +52,7 @@ export const soak = defineSoak<Cluster>({
     uncheckedOptions: { creditMax: 'the sequential object has the usual limit' },
     build: idempotencyKeys,
   },
+  growth: { clients: { setting: (drawn) => ({ ...drawn, keysMax: 100 * keysMax }) } },
   bounds: {
     // The lease of a lost attempt ends, and the client waits for its next attempt. Its key may have expired by then.
     recoveryTicks: ({ leaseTicks, waitTicksMax }) =>

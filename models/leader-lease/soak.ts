@@ -80,6 +80,7 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['node down', 'all down', 'network outage'],
   stress: { extended: true, build: leaderLease },
+  growth: { clients: { ticks: 1, why: 'the clients take turns with the same locks' } },
   bounds: {
     recoveryTicks: (setting) => serviceTicks + raftTicks(setting),
     // Every client may be waiting for the lease of the failed one.

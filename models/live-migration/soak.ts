@@ -129,6 +129,7 @@ export const soak = defineSoak({
     }),
   ],
   stress: { extended: true, build: liveMigration },
+  growth: { 'outage length': { state: 1, why: 'the log grows while its follower is away' } },
   bounds: {
     starvationTicks: waitTicks,
     // A switch that the fault has interrupted ends, and the operator may begin the next.

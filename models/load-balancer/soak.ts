@@ -150,6 +150,7 @@ export const soak = defineSoak<Setting, Memory>({
     },
   ],
   stress: { extended: true, build: loadBalancer },
+  growth: { clients: { waived: 'further clients exceed the capacity of the backends' } },
   bounds: {
     // The open call times out at the client.
     recoveryTicks: ticks.client + 2 * callTicks,

@@ -50,6 +50,7 @@ export const soak = defineSoak({
   stepProperties: [],
   runs: 5,
   stress: { extended: true, build: logicalClocks },
+  growth: { servers: { ticks: 1, why: 'a process waits for one turn of every other' } },
   bounds: {
     recoveryTicks: (setting) => retryTicks + 2 * waitTicks(setting),
     starvationTicks: waitTicks,

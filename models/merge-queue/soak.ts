@@ -133,6 +133,14 @@ export const soak = defineSoak({
   recoversFrom: ['all down', { kind: 'node isolated', among: [repositoryNode] }],
   runs: 5,
   stress: { extended: true, build: (options, setting) => withSetup(mergeQueue(options), setting) },
+  growth: {
+    clients: {
+      ticks: 1,
+      steps: 1,
+      bytes: 1,
+      why: 'the clients share one queue, and all approve the same pull requests',
+    },
+  },
   bounds: {
     starvationTicks: roundTripTicks + 1,
     failoverTicks: roundTripTicks + 1,

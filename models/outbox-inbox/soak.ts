@@ -89,6 +89,10 @@ export const soak = defineSoak<Cluster, Set<string>>({
     },
   ],
   stress: { extended: true, build: outboxInbox },
+  growth: {
+    clients: { ticks: 1, why: 'the clients lock the same orders' },
+    'outage length': { state: 1, why: 'the outbox has no limit' },
+  },
   bounds: {
     recoveryTicks: (cluster) => thinkTicks(cluster)[1] + cluster.ticks.retry + callTicks(cluster),
     failoverTicks: callTicks,

@@ -102,6 +102,9 @@ export const soak = defineSoak({
     extended: true,
     build: (options, drawn) => clusterOf({ ...setupFor(drawn), ...options }),
   },
+  growth: {
+    clients: { waived: 'further clients exceed the capacity of the server, which sheds them' },
+  },
   bounds: {
     // The open calls time out, and by then the credits have been renewed.
     recoveryTicks: 2 * patienceTicks,

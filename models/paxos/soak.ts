@@ -92,6 +92,9 @@ export const soak = defineSoak<Setting, CalledAt>({
   // A register is collected after two periods, which are up to 40 ticks longer. A lost duel takes two more.
   settleTicks: 4 * (collectTicks + 40) + fourTimeouts,
   stress: { extended: true, build: paxos },
+  growth: {
+    'outage length': { state: 1, why: 'no empty register is removed while an acceptor is lost' },
+  },
   bounds: {
     starvationTicks: fourTimeouts,
     recoveryTicks: faultTicks,

@@ -18,6 +18,18 @@ const retryTicks = 60;
 /** Two election timeouts to notice and elect, one more for a split vote, and a retry at each of two dead servers and a live one. */
 const failoverTicks = 3 * electionTicks + 3 * retryTicks;
 
+/** The drawn limits are so small that three clients reach them. These are about the defaults. */
+const roomy = {
+  isLarge: false,
+  segmentFrames: 640,
+  snapshotEntries: 1000,
+  keptEntries: 100,
+  batchMax: 4,
+  inFlightMax: 256,
+  waitingMax: 1000,
+  sessionsMax: 1000,
+};
+
 const full = (setting: SoakSetting): Setting => ({ ...settingFor(setting), heartbeatTicks });
 
 function running({ protocol, state }: SoakView): readonly Server[] {
@@ -62,6 +74,7 @@ export const soak = defineSoak({
   recoversFrom: ['all down'],
   runs: 6,
   stress: { extended: true, build: raft },
+  growth: { clients: { setting: (drawn) => ({ ...drawn, ...roomy }) } },
   bounds: {
     recoveryTicks: failoverTicks,
     failoverTicks,

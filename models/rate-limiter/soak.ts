@@ -139,6 +139,7 @@ export const soak = defineSoak({
     keepsRate: true,
     build: (options, drawn) => clusterOf({ ...settingOf(drawn), ...options }),
   },
+  growth: { 'outage length': { setting: (drawn) => ({ ...drawn, keysMax: 3 }) } },
   bounds: {
     // The old report is repeated and may get nothing. The next one gets the tokens that have come since.
     recoveryTicks: (drawn) => 3 * reportTicks + 2 + waitTicks(drawn),

@@ -86,6 +86,7 @@ export const soak = defineSoak<Setting>({
     extended: true,
     build: (options, drawn) => clusterOf({ ...setupFor(drawn), ...options }),
   },
+  growth: { clients: { waived: 'further clients exceed the capacity of the servers' } },
   bounds: {
     // The open call ends by its deadline, and the next one succeeds.
     recoveryTicks: deadlineTicks + pauseTicks + callTicks,

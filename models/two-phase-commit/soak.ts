@@ -60,6 +60,9 @@ export const soak = defineSoak({
   recoversFrom: ['node down', 'node isolated', 'all down'],
   settleTicks: 200,
   stress: { extended: true, build },
+  growth: {
+    servers: { ticks: 1, why: 'the participants count as clients, but only one client commits' },
+  },
   bounds: {
     // One resend, the deadline of the open transaction, one that is refused, and one that commits.
     recoveryTicks: resendTicks + deadlineTicks + 5 + 3 * transactionTicks,

@@ -37,6 +37,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     [`${model}/soak-scope.ts`]:
       'SoakScope SoakBounds Growth SoakCheck lastingFaultKinds LastingFault TransientFaults',
     [`${model}/stress-scope.ts`]: 'Stress',
+    [`${model}/growth-scope.ts`]: 'GrowthRule',
   },
   'Real systems': {
     'impl/runtime/node-options.ts': 'Configuration',

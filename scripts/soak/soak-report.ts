@@ -23,11 +23,25 @@ export function soakLines(result: SoakResult, margin: number): readonly string[]
     ...inLines(totals, margin),
     ...listed('faults', faults),
     ...bounds.map((bound) => boundLine(bound, width)),
+    ...growthLines(result),
     ...listed('checked', result.checked),
     ...result.notChecked.map((text) => `not checked: ${printable(text)}`),
     ...result.shortfalls.map((text) => colors.magenta(printable(text))),
     ...result.failures.flatMap(({ report }) => ['', ...report.split('\n').map(plain)]),
   ];
+}
+
+/** One line for each size, with the factor on each cost. */
+function growthLines({ growth = [] }: SoakResult): readonly string[] {
+  return [...new Set(growth.map(({ size }) => size))].map((size) => {
+    const factors = growth
+      .filter((row) => row.size === size)
+      .map(({ cost, factor, limit }) => {
+        const text = `${cost} ${Number(factor.toPrecision(2))}`;
+        return factor > limit ? colors.red(text) : text;
+      });
+    return `8 x ${size.padEnd(15)} ${factors.join(', ')}`;
+  });
 }
 
 function boundLine(bound: SoakBoundResult, width: number): string {

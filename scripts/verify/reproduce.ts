@@ -61,7 +61,11 @@ export function reproduceFound(
 ): string {
   const [seed, scale] = [asked.seed ?? defaultSeed, scaleOf(asked)];
   if ('report' in failure)
-    return lockstep(['soak', name], { seed, run: failure.run, scale: scale !== 1 && scale });
+    return lockstep(['soak', name], {
+      seed,
+      run: failure.run,
+      ...(failure.name === 'growth' ? { growth: true } : { scale: scale !== 1 && scale }),
+    });
   if (part === 'refine') return lockstep([part, name], {});
   if (part === 'drive' || failure.kind === 'scenario') return lockstep([part, name], { seed });
   if (failure.unstorable && part === 'replay')

@@ -4,6 +4,7 @@
  */
 
 import { defineModel } from '../model/define-model.ts';
+import { growthSizes } from '../model/growth-scope.ts';
 import type { Model } from '../model/model.ts';
 import { soak as soakRule } from '../model/validation/soak-rules.ts';
 import { validated } from '../model/validation/validate.ts';
@@ -11,8 +12,9 @@ import type { OnProgress, Verdict } from '../result/result.ts';
 import type { SoakFailure, SoakResult } from '../result/soak-result.ts';
 import { defaultSeed, roundsMax } from '../run/rounds.ts';
 import type { Investigation } from '../shrink/investigation.ts';
+import { GrowthCheck } from '../soak/growth/growth.ts';
 import { performRun } from '../soak/phases.ts';
-import type { Plan, SoakedModel } from '../soak/plan.ts';
+import { type Plan, planOf, type SoakedModel } from '../soak/plan.ts';
 import { type Failing, reduce } from '../soak/reduce.ts';
 import { SoakError } from '../soak/soak-error.ts';
 import { planInRounds, runsPerRound } from '../soak/stress/stress-plan.ts';
@@ -30,6 +32,8 @@ export interface SoakOptions {
   readonly scale?: number | undefined;
   /** Three times the model's runs at three times the length, unless `runs` and `scale` are given. */
   readonly thorough?: boolean | undefined;
+  /** In place of the usual runs, compare the costs at a size n and at 8n, with the setting of `run`. */
+  readonly growth?: boolean | undefined;
   /** Stop at the first violation, and do not reduce it. */
   readonly failFast?: boolean | undefined;
   readonly onProgress?: OnProgress | undefined;
@@ -67,6 +71,7 @@ export function soakModel(
   const { run: only, failFast = false, onProgress, investigation } = options;
   if (!(scale > 0 && Number.isFinite(scale) && runs >= 1))
     throw new SoakError('a soak needs at least one run and a positive scale');
+  if (options.growth === true) return growthResult(soaked, options, begun);
   const summary = new Summary(soaked);
   const failing = new Map<string, Failing>();
   const total = only === undefined ? runs : 1;
@@ -99,6 +104,30 @@ export function soakModel(
     ...(only === undefined ? {} : { run: only }),
     ...summary.totals(),
     shortfalls: [...unknowns, ...shortfalls],
+    failures,
+    seconds: (performance.now() - begun) / 1000,
+  };
+}
+
+function growthResult(model: SoakedModel, options: SoakOptions, begun: number): SoakResult {
+  const { seed = defaultSeed, run = 0, onProgress } = options;
+  const plan = planOf(model, { seed, run, scale: 1 });
+  const { rows, failures, notChecked, counts } = new GrowthCheck(plan, (done) =>
+    onProgress?.({ done, total: growthSizes.length, unit: 'sizes' }),
+  );
+  const shortfalls = rows.length + failures.length === 0 ? ['no size could be compared'] : [];
+  return {
+    verdict: verdictOf({ violation: failures, vacuous: shortfalls }),
+    seed,
+    scale: 1,
+    run,
+    ...counts,
+    faults: {},
+    bounds: [],
+    growth: rows,
+    checked: [],
+    notChecked,
+    shortfalls,
     failures,
     seconds: (performance.now() - begun) / 1000,
   };

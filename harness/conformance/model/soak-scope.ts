@@ -7,6 +7,7 @@ import type { Event } from '../../simulation/event.ts';
 import { type Fault, faultKinds, isFaultOf } from '../../simulation/fault.ts';
 import type { RecordedOperation, World, WorldOptions } from '../../simulation/world.ts';
 import type { StatedCondition } from './condition.ts';
+import type { GrowthRule, GrowthSize } from './growth-scope.ts';
 import type { NodeInvariant } from './node-invariant.ts';
 import type { StepProperty } from './step-property.ts';
 import type { Stress, StressRun } from './stress-scope.ts';
@@ -274,6 +275,8 @@ export interface SoakScope<Setting = Any, Memory = Any> {
 
   /** The limits on what the soak measures. */
   readonly bounds: SoakBounds<Setting>;
+  /** For `soak --growth`: the sizes with which a cost grows faster than by default. */
+  readonly growth?: Readonly<Partial<Record<GrowthSize, GrowthRule<Setting> | Waiver>>>;
   /** Properties of the whole cluster. */
   readonly checks?: readonly SoakCheck<Setting, Memory>[];
   /** Client histories must be linearizable against it. Default: the model's `object`. */

@@ -129,6 +129,7 @@ export const partTable: { readonly [P in CheckingPart]: Entry<PartResult<P>> } =
     flags(result) {
       const { seed, runs, scale } = result;
       const run = gravestFirst(result)[0]?.run ?? result.run;
+      if (result.growth) return { seed, run, growth: true };
       return { seed, run, runs: run === undefined && runs, scale: scale !== 1 && scale };
     },
   },

@@ -13,9 +13,20 @@ export interface SoakBoundResult {
   readonly reason?: string;
 }
 
+/** One cost at a size n and at 8n. */
+export interface SoakGrowth {
+  readonly size: string;
+  readonly cost: string;
+  readonly small: number;
+  readonly large: number;
+  readonly factor: number;
+  /** The largest factor that the exponent allows. */
+  readonly limit: number;
+}
+
 /** The first violation of one bound or property. */
 export interface SoakFailure {
-  /** The name of the bound, check or property; `linearizability`, `finalReads` or `exception`. */
+  /** The name of the bound, check or property; `linearizability`, `finalReads`, `growth` or `exception`. */
   readonly name: string;
   readonly summary: string;
   /** The run that fails. `--run` repeats it. */
@@ -44,6 +55,8 @@ export interface SoakResult extends Accounted {
   /** How often each fault took effect under load. For a lasting fault, the number of runs in which it did. */
   readonly faults: Readonly<Record<string, number>>;
   readonly bounds: readonly SoakBoundResult[];
+  /** Set if growth was checked. */
+  readonly growth?: readonly SoakGrowth[];
   /** The properties that were checked beside the bounds. */
   readonly checked: readonly string[];
   /** The model's properties and faults that the soak left out, each with the reason. */

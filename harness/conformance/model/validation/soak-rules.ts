@@ -1,4 +1,5 @@
 /** The fields of a model's `soak`. soak/plan.ts checks the values that depend on a run's setting. */
+import { type GrowthRule, growthSizes } from '../growth-scope.ts';
 import {
   type Growth,
   type LastingFault,
@@ -45,6 +46,20 @@ const bound = orComputed(number, waiver);
 const growth = either(
   bound,
   section<Growth>({ factor: required(number), slackBytes: number, except: textsByName }),
+);
+
+const growthRule = closed(
+  section<GrowthRule>({
+    ticks: number,
+    steps: number,
+    bytes: number,
+    reads: number,
+    state: number,
+    recovery: number,
+    timeout: number,
+    why: text,
+    setting: callback,
+  }),
 );
 
 const lastingKind = oneOf(lastingFaultKinds);
@@ -140,6 +155,7 @@ export const soak: Rule = section<SoakScope>({
       }),
     ),
   ),
+  growth: recordOf(either(waiver, growthRule), oneOf(growthSizes)),
   checks: listOf(check),
   object: orComputed(waiver, object),
   condition: orComputed({ wanted: 'true', accepts: (value) => value === true }, waiver, condition),

@@ -70,7 +70,7 @@ function stressPlan(ordinary: Plan, stress: StressRun): Plan {
 }
 
 /** These checks describe the nodes with the names and options of the setting. What the clients observe is still checked. */
-function withoutChecks(plan: Plan): Plan {
+export function withoutChecks(plan: Plan): Plan {
   const none = { invariants: [], stepProperties: [], timed: [], checks: [] };
   const settleTicks = resolved(plan.model.soak.settleTicks, plan.setting) ?? plan.ticks;
   return { ...plan, model: { ...plan.model, soak: { ...plan.model.soak, ...none, settleTicks } } };

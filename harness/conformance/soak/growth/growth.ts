@@ -1,0 +1,169 @@
+/**
+ * The growth check: runs a soak at a size n and at 8n, and compares the factor on each cost with
+ * the exponent that the model allows. See docs/soak.md.
+ */
+import { ProgramError } from '../../../simulation/program-error.ts';
+import { sameData } from '../../../simulation/same.ts';
+import {
+  type GrowthCost,
+  type GrowthRule,
+  type GrowthSize,
+  growthCosts,
+  growthSizes,
+} from '../../model/growth-scope.ts';
+import type { SoakFailure, SoakGrowth } from '../../result/soak-result.ts';
+import { grownParts, rounded } from '../explain.ts';
+import { sampleSizes } from '../measures.ts';
+import { isWaiver, lastingFaultsOf, type Plan } from '../plan.ts';
+import {
+  type Enlarged,
+  largeFactor,
+  NoSuchSize,
+  withClients,
+  withLargeOperations,
+  withMoreKeys,
+  withServers,
+  withSetting,
+} from './sizes.ts';
+import { type Measurement, Trial } from './trial.ts';
+
+/** The default exponents. A step may loop over all nodes. A cost that is left out is not compared. */
+const defaults: Readonly<Record<GrowthSize, GrowthRule>> = {
+  clients: { ticks: 0, steps: 0, bytes: 0, reads: 1, state: 1, recovery: 1 },
+  servers: { ticks: 0, steps: 1, bytes: 1, reads: 1, state: 2, recovery: 1 },
+  'operation size': { ticks: 1, steps: 1, bytes: 1, reads: 0, state: 1 },
+  'stored data': { ticks: 0, steps: 0, bytes: 0, reads: 0, state: 1, recovery: 1 },
+  'past outages': { ticks: 0, steps: 0, bytes: 0, reads: 0, state: 0, recovery: 0, timeout: 0 },
+  'outage length': { state: 0 },
+};
+
+const enlargers: Partial<Record<GrowthSize, (plan: Plan, factor: number) => Enlarged>> = {
+  clients: withClients,
+  servers: withServers,
+  'operation size': withLargeOperations,
+  'stored data': withMoreKeys,
+};
+
+/** The sizes n that no setting gives. */
+const storingSuccesses = 60;
+const outages = 3;
+/** Smaller costs count as these, since a factor on next to nothing is no growth. */
+const floors: Partial<Record<GrowthCost, number>> = { bytes: 20, reads: 5, state: 200 };
+
+/** What the runs of a growth check have found, and what they have cost. */
+export class GrowthCheck {
+  readonly rows: SoakGrowth[] = [];
+  readonly failures: SoakFailure[] = [];
+  readonly notChecked: string[] = [];
+  readonly counts = { runs: 0, events: 0, ticks: 0, operations: 0, successes: 0 };
+  readonly #plan: Plan;
+  #trials: Trial[] = [];
+
+  constructor(plan: Plan, onSize?: (done: number) => void) {
+    this.#plan = plan;
+    for (const [done, size] of growthSizes.entries()) {
+      onSize?.(done);
+      const rule = plan.model.soak.growth?.[size] ?? {};
+      if (isWaiver(rule)) this.notChecked.push(`growth with ${size}: ${rule.waived}`);
+      else this.#check(size, { ...defaults[size], ...rule });
+    }
+  }
+
+  #check(size: GrowthSize, rule: GrowthRule): void {
+    try {
+      if (size === 'outage length') this.#duringFaults(rule);
+      else this.#compare(size, rule, this.#at(size, rule, 1), this.#at(size, rule, largeFactor));
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      if (error instanceof ProgramError) this.#fail(size, reason, []);
+      else if (error instanceof NoSuchSize) this.notChecked.push(`growth with ${size}: ${reason}`);
+      // The model's own functions may not be written for this size.
+      else this.notChecked.push(`growth with ${size}: a run throws "${reason}"`);
+    }
+    for (const { session } of this.#trials.splice(0)) {
+      this.counts.runs += 1;
+      this.counts.events += session.driver.events;
+      this.counts.ticks += Math.round(session.now);
+      this.counts.operations += session.driver.history.length;
+      for (const { successes } of session.meter.phases) this.counts.successes += successes;
+    }
+  }
+
+  #start(size: GrowthSize, { setting }: GrowthRule, factor: number): Enlarged & { trial: Trial } {
+    const at = (one: number): unknown => setting?.(this.#plan.setting, one);
+    const plan = setting ? withSetting(this.#plan, at(factor)) : this.#plan;
+    const enlarge = sameData(at(1), at(largeFactor)) ? enlargers[size] : undefined;
+    const enlarged = enlarge?.(plan, factor) ?? { plan };
+    const trial = new Trial(enlarged.plan);
+    this.#trials.push(trial);
+    trial.serve(2 * enlarged.plan.protocol.clients.length);
+    return { ...enlarged, trial };
+  }
+
+  #at(size: GrowthSize, rule: GrowthRule, factor: number): Measurement {
+    const { trial, plan, problem } = this.#start(size, rule, factor);
+    if (size === 'stored data' && !trial.serve(storingSuccesses * factor))
+      throw new NoSuchSize('too few calls succeed');
+    for (let done = 0; size === 'past outages' && done < outages * factor; done++) {
+      trial.outage(plan.ticks);
+      trial.session.advance(Math.ceil(plan.ticks / (done + 1 < outages * factor ? 8 : 1)));
+    }
+    const measured = trial.measure();
+    const lack = problem?.() ?? (factor === 1 && measured.successes === 0 && 'no call succeeds');
+    if (lack) throw new NoSuchSize(lack);
+    const recovery = rule.recovery === undefined ? 0 : trial.outage(Math.ceil(plan.ticks / 4));
+    if (trial.session.isExhausted) throw new NoSuchSize('a run used up its budget of events');
+    return { ...measured, costs: { ...measured.costs, recovery } };
+  }
+
+  /** Compares the states after a quarter of a phase of each survived fault, and after two phases. */
+  #duringFaults(rule: GrowthRule): void {
+    const faults = lastingFaultsOf(this.#plan.model.soak).filter(({ isSurvived }) => isSurvived);
+    if (faults.length === 0) throw new NoSuchSize('the soak survives no fault');
+    const pairs = faults.map((fault) => {
+      const { trial, plan } = this.#start('outage length', rule, 1);
+      trial.session.advance(Math.ceil(plan.ticks / 2));
+      trial.strike(fault);
+      const after = (quarters: number): Measurement => {
+        trial.session.advance(Math.ceil((quarters * plan.ticks) / 4));
+        const sizes = sampleSizes(trial.session).stateGrowth;
+        const traffic = ['', `During "${fault.name}" (${trial.session.faulty.join(' ')})`];
+        return { costs: { state: sizes.bytes }, successes: 0, sizes, traffic };
+      };
+      return [after(1), after(largeFactor - 1)] as const;
+    });
+    const factorOf = ([small, large]: (typeof pairs)[number]): number =>
+      large.sizes.bytes / Math.max(1, small.sizes.bytes);
+    const worst = pairs.reduce((one, other) => (factorOf(other) > factorOf(one) ? other : one));
+    this.#compare('outage length', rule, ...worst);
+  }
+
+  /** A factor passes up to half way to that of the next exponent, on a logarithmic scale. */
+  #compare(size: GrowthSize, rule: GrowthRule, small: Measurement, large: Measurement): void {
+    for (const cost of growthCosts) {
+      const exponent = rule[cost];
+      const before = small.costs[cost];
+      const after = large.costs[cost];
+      if (exponent === undefined || before === undefined || after === undefined) continue;
+      if (cost === 'state' && isWaiver(this.#plan.bounds.get('stateGrowth'))) continue;
+      const factor = rounded(after / Math.max(before, floors[cost] ?? 0.01));
+      const limit = rounded(largeFactor ** (exponent + 0.5));
+      this.rows.push({ size, cost, small: rounded(before), large: rounded(after), factor, limit });
+      if (factor <= limit) continue;
+      const text = `${cost} went from ${rounded(before)} to ${rounded(after)}, a factor of ${factor}; the exponent ${exponent} allows ${limit}`;
+      const parts = cost === 'state' ? grownParts(small.sizes, large.sizes) : [];
+      this.#fail(size, text, [...large.traffic, ...parts]);
+    }
+  }
+
+  #fail(size: GrowthSize, text: string, details: readonly string[]): void {
+    const last = this.#trials.at(-1)?.session;
+    const { run, seed, setting } = last?.plan ?? this.#plan;
+    const summary = `growth: at ${largeFactor} times the ${size}, ${text}`;
+    const drawn = setting === undefined ? {} : { setting };
+    const origin = `Run ${run} of seed ${seed}${setting === undefined ? '' : `, setting ${JSON.stringify(setting)}`}`;
+    const report = [summary, origin, ...details].join('\n');
+    const events = last?.driver.events ?? 0;
+    this.failures.push({ name: 'growth', summary, run, ...drawn, events, report });
+  }
+}

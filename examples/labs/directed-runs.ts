@@ -56,13 +56,20 @@ export const calm =
   (world) =>
     among(world.protocol.nodes, limits)(world);
 
+const newest = ({ network }: World, from: string, to: string) =>
+  network.inFlight.filter(({ source, dest }) => source === from && dest === to).slice(-1);
+
 /** Delivers the newest message of a link. The others go on waiting. */
 export const link =
   (from: string, to: string): Move =>
-  ({ network }) => {
-    const message = network.inFlight.findLast(({ source, dest }) => source === from && dest === to);
-    return message === undefined ? [] : [{ type: 'deliver', message }];
-  };
+  (world) =>
+    newest(world, from, to).map((message) => ({ type: 'deliver', message }));
+
+/** Duplicates the newest message of a link. */
+export const copy =
+  (from: string, to: string): Move =>
+  (world) =>
+    newest(world, from, to).map((message) => ({ type: 'duplicate', message }));
 
 export const timeout =
   (node: string): Move =>

@@ -127,7 +127,7 @@ export const answers: Readonly<Record<string, Answers>> = {
         [/onTimeout\(\):.*/, 'onRestart() { this.mute = true; } $& if (this.mute) return;'],
       ],
       'leads after ten timeouts': [
-        1,
+        3,
         ['term = 0;', '$& n = 0;'],
         ['term += 1;', '$& this.n = 0;'],
         ['const others', "if (++this.n > 10) this.role = 'leader'; $&"],
@@ -152,6 +152,7 @@ export const answers: Readonly<Record<string, Answers>> = {
       ],
       'follows an old leader': [3, ['if (term < this.term) return;', '']],
       'answers for the entry of another leader': [3, [' && term === this.awaited.term', '']],
+      'counts a reply of an earlier term': [5, ["'leader' || term !== this.term", "'leader'"]],
       'compares only the lengths of logs': [5, ['lastTerm - this.lastTerm() || ', '']],
     },
   },

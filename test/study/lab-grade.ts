@@ -1,4 +1,5 @@
 /** Grades a draft as a lab's page does, without a browser. */
+import { readFileSync } from 'node:fs';
 import { type LabFolder, solutionOf } from '../../scripts/new/lab-files.ts';
 import { collectLab } from '../../study/collect/lab-data.ts';
 import type { CheckResult } from '../../study/player/check-edits.ts';
@@ -11,6 +12,10 @@ export const indexOf = ({ stages }: LabFolder, id: string): number =>
 /** The bundled solution of the stage with this id. */
 export const solvedText = (lab: LabFolder, id: string): string =>
   lab.files.get(solutionOf(lab.stages[indexOf(lab, id)]!))!;
+
+/** A correct, model-labelled draft whose design differs from the solution's. */
+export const draft = (name: string): string =>
+  readFileSync(new URL(`drafts/${name}.txt`, import.meta.url), 'utf8');
 
 export const withModule = (lab: LabFolder, text = solvedText(lab, 'module')): LabFolder => ({
   ...lab,

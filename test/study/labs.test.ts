@@ -9,7 +9,7 @@ import { shownStepsMax } from '../../study/player/data.ts';
 import { OwnFolder } from '../cli/own-folder.ts';
 import { isNightly } from '../effort.ts';
 import { answers, edited, solutionOf } from './lab-answers.ts';
-import { grade, indexOf, solvedText, withModule } from './lab-grade.ts';
+import { draft, grade, indexOf, solvedText, withModule } from './lab-grade.ts';
 
 const seeds = isNightly ? [1, 2, 3, 4, 5] : [1];
 
@@ -95,6 +95,22 @@ test.each([
   const id = name === 'lab-lock' ? '4' : 'module';
   const text = edited(solvedText(lab, id), [[find, slip]]);
   expect((await grade(lab, text, { stage: indexOf(lab, id) })).words).toMatch(advice);
+});
+
+describe.each(seeds)('a register with two types of reply, with seed %i', (seed) => {
+  const lab = labFolder('lab-register');
+  const text = draft('register-code');
+
+  test('passes stage 1', async () => {
+    const { verdict, words } = await grade(lab, text, { seed, events: 500 });
+    expect(verdict, words).toBe('ok');
+  });
+
+  test.each(['query', 'store'])('fails it if an old reply counts for a %s', async (step) => {
+    const wrong = edited(text, [[`'${step}' || id !== this.id`, `'${step}'`]]);
+    const { verdict, words } = await grade(lab, wrong, { seed, events: 500, shrinkTriesMax: 0 });
+    expect([verdict, words]).toEqual(['violation', expect.stringMatching(/not linearizable/)]);
+  });
 });
 
 describe('the counter', () => {

@@ -1,14 +1,15 @@
 ---- MODULE Designs ----
-\* One correct counter and three broken ones. Each run keeps to one of them.
+\* One correct counter and four broken ones. Each run keeps to one of them.
 EXTENDS Naturals, Sequences, FiniteSets
 VARIABLES design, begun, answers, total, result, answered
 
 CountsCopies == "counts a second copy of a request"
 RepliesLate == "answers with the total at the time of the reply"
 Forgets == "loses the total in a crash"
+RepliesEarly == "answers with the total before the call"
 
 Init ==
-  /\ design \in {"correct", CountsCopies, RepliesLate, Forgets}
+  /\ design \in {"correct", CountsCopies, RepliesLate, Forgets, RepliesEarly}
   /\ begun = 0 /\ answers = <<>> /\ total = 0
   /\ result = <<>> /\ answered = {}
 
@@ -27,7 +28,9 @@ Count(call) ==
 Answer(call) ==
   /\ result[call] > 0 /\ call \notin answered
   /\ answers' =
-       Append(answers, IF design = RepliesLate THEN total ELSE result[call])
+       Append(answers, CASE design = RepliesLate -> total
+                         [] design = RepliesEarly -> result[call] - 1
+                         [] OTHER -> result[call])
   /\ answered' = answered \cup {call}
   /\ UNCHANGED <<design, begun, total, result>>
 

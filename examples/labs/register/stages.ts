@@ -4,13 +4,14 @@ import {
   callsOf,
   type Event,
   freeClients,
+  type Move,
   type Moves,
   minoritiesOf,
   openOperations,
   register,
   type World,
 } from 'lockstep/model';
-import { calm, link, longRuns, run, silentRuns, tryCall } from '../directed-runs.ts';
+import { calm, copy, link, longRuns, run, silentRuns, tryCall } from '../directed-runs.ts';
 import { callsIn, codeStages, comparedWith, crashes, protocolOf } from '../lab.ts';
 import { Client, Server } from './register.ts';
 
@@ -56,7 +57,7 @@ const readsAfter = (openings: Readonly<Record<string, Moves>>) =>
     pairs.flatMap((first) =>
       pairs.map((second) =>
         run(
-          `${name}, and reads from ${first} and ${second}`,
+          `${name}, and Bob reads from ${first} and ${second}`,
           opening,
           whole('bob', read, first),
           whole('bob', read, second),
@@ -76,7 +77,7 @@ const rivals = [
 ];
 const halfWritten = readsAfter({
   'a write reaches one server': [...begun, ...round('alice', ['s1'])],
-  'its second round reaches one server': [
+  "the second round of Alice's write reaches one server": [
     ...begun,
     ...round('alice', left),
     ...round('alice', ['s1']),
@@ -84,12 +85,79 @@ const halfWritten = readsAfter({
 });
 const writtenTwice = readsAfter({
   'two writes overlap': [...rivals, ...round('alice', left), ...round('bob', right)],
-  'they end in the other order': [...rivals, ...round('bob', right), ...round('alice', left)],
+  "two writes overlap, Bob's ends first": [
+    ...rivals,
+    ...round('bob', right),
+    ...round('alice', left),
+  ],
   'Alice writes after Bob': [
     ...whole('bob', write('p'), right),
     ...whole('alice', write('x'), left),
   ],
 });
+
+/** Calls do not overlap in the first stages. */
+const ifIdle =
+  (client: string, operation: object): Move =>
+  (world) =>
+    openOperations(world).length > 0 ? [] : [call(client, operation)];
+const rounds = (count: number, each: Moves): Moves =>
+  Array.from({ length: count }, () => each).flat();
+const alone = (client: string, operation: object): Moves => [
+  ifIdle(client, operation),
+  ...rounds(2, round(client, servers)),
+];
+
+/** Leaves a copy of every reply in the network. */
+const copied = (client: string, operation: object): Moves => [
+  ifIdle(client, operation),
+  ...rounds(
+    2,
+    servers.flatMap((each) => [link(client, each), copy(each, client), link(each, client)]),
+  ),
+];
+
+/** The copies arrive in a later call, in each of its rounds. That call then ends, or its requests go on waiting. */
+const lateReplies = (name: string, client: string, opening: Moves) =>
+  [0, 1].flatMap((before) =>
+    [0, 2].map((after) =>
+      run(
+        `old replies arrive in round ${before + 1} of ${name}${after > 0 ? ', which goes on' : ''}`,
+        opening,
+        rounds(before, round(client, servers)),
+        rounds(
+          2,
+          servers.map((server) => link(server, client)),
+        ),
+        rounds(after, round(client, servers)),
+        alone('bob', read),
+      ),
+    ),
+  );
+const late = [
+  // The shortest comes first, because its failure is easier to read.
+  run(
+    "a late reply of s3 arrives in Alice's second write",
+    begun,
+    round('alice', left),
+    link('alice', 's3'),
+    round('alice', left),
+    ifIdle('alice', write('y')),
+    round('alice', [...left, 's1']),
+    link('s3', 'alice'),
+    ifIdle('bob', read),
+    rounds(2, round('bob', right)),
+  ),
+  ...lateReplies("Alice's second write", 'alice', [
+    ...copied('alice', write('x')),
+    ifIdle('alice', write('y')),
+  ]),
+  ...lateReplies("Bob's second read", 'bob', [
+    ...copied('bob', read),
+    ...alone('alice', write('x')),
+    ifIdle('bob', read),
+  ]),
+];
 const long = longRuns(
   (turn) => [tryCall('alice', write(`v${turn}`)), calm(), tryCall('bob', read)],
   50,
@@ -107,7 +175,10 @@ export const stages = codeStages(
     object: register(null),
   },
   [
-    { faults: ['duplication'], runs: [...silentRuns(Object.keys(roles), begun, false), ...long] },
+    {
+      faults: ['duplication'],
+      runs: [...late, ...silentRuns(Object.keys(roles), begun, false), ...long],
+    },
     { faults: ['loss'], runs: silentRuns(Object.keys(roles), begun, true) },
     { faults: crashes, crashable: servers, crashesMax: 6, workload: withPowerFailure },
     { survives: minoritiesOf(servers), crashesMax: 3, workload: oneAtATime },

@@ -148,7 +148,7 @@ function create(parent: HTMLElement, { onChange, onLine }: EditorEvents): Editor
     open(file, text, line) {
       if (file !== shown || text !== view.state.doc.toString()) {
         const language = isSpecification(file)
-          ? [tla, tlaTooltips, tlaIndentation]
+          ? [tla, tlaTooltips, tlaIndentation, EditorView.lineWrapping]
           : file.endsWith('.txt')
             ? []
             : [typescript, EditorView.lineWrapping];

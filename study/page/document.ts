@@ -20,7 +20,7 @@ export function documentOf(
   return markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><title>${title}</title>${borrows && markup`<base href="${borrows}.html">`}<meta name="viewport" content="width=device-width,initial-scale=1"><style>${theme}${new Markup(lanesStyle)}</style><link rel="stylesheet" href="study.css"><link rel="icon" href="data:,"></head>
 <body${protocol && markup` data-protocol="${protocol}"`}><header class="site wide"><nav aria-label="Place in the book"><a class="brand" href="index.html">Lockstep</a>${crumbs}</nav>
-<form class="search" role="search"><input type="search" id="search" placeholder="Search: DNS, backoff, 10.1" aria-label="Search the site" autocomplete="off"><ol id="found" hidden></ol></form></header>
+<form class="search" role="search"><input type="search" id="search" placeholder="Search: lock, quorum, election" aria-label="Search the site" autocomplete="off"><ol id="found" hidden></ol></form></header>
 ${main}
 <script src="search.js" defer></script>${protocol && markup`<script src="study.js" defer></script>`}</body></html>
 `.text;

@@ -2,17 +2,28 @@
 import { show } from '../../harness/tla/values/print.ts';
 import type { Value } from '../../harness/tla/values/value.ts';
 
-export function callText(action: string, args: readonly (Value | undefined)[]): string {
-  return args.length === 0 ? action : `${action}(${args.map(inShort).join(', ')})`;
+/** `withNodes` is for a run without a diagram, where nothing else shows a message's sender and receiver. */
+export function callText(
+  action: string,
+  args: readonly (Value | undefined)[],
+  withNodes = false,
+): string {
+  return args.length === 0
+    ? action
+    : `${action}(${args.map((each) => inShort(each, withNodes)).join(', ')})`;
 }
 
 const shownMax = 24;
 
 /** A long message is named by its type, and a record by its `id`. Any other long value is left out. */
-function inShort(value: Value | undefined): string {
+function inShort(value: Value | undefined, withNodes: boolean): string {
   if (value === undefined) return '?';
   const text = show(value);
   if (text.length <= shownMax) return text;
   const [, name] = /\btype \|-> "(\w+)"/.exec(text) ?? /^\[id \|-> "([^"]+)"/.exec(text) ?? [];
-  return name ?? '…';
+  const [source, dest] = ['source', 'dest'].map(
+    (field) => new RegExp(`\\b${field} \\|-> "?(\\w+)`).exec(text)?.[1],
+  );
+  if (name === undefined) return '…';
+  return withNodes && source && dest ? `${name} from ${source} to ${dest}` : name;
 }

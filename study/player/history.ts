@@ -25,9 +25,12 @@ function outcomeText({ operation, outcome }: RecordedOperation, lesson?: Lesson)
   if (outcome === undefined) return '';
   if (outcome.type !== 'ok')
     return `${outcome.type === 'fail' ? 'failed' : 'unknown'}: ${outcome.reason}`;
+  return outputText(operation, outcome.output, lesson);
+}
+
+export function outputText(operation: unknown, output: unknown = null, lesson?: Lesson): string {
   // Many writes return null too, but only for a read is that an answer.
   const nothing = /^(get|read|lookup)/.test(showAsked(operation)) ? 'nothing' : 'ok';
-  const { output = null } = outcome;
   const own = callModel('lesson.outputText', () =>
     lesson?.outputText?.(output as never, operation as never),
   );

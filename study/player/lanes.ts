@@ -36,8 +36,9 @@ export function phasesOf({ session, run, states }: PhaseInput, nodes: readonly s
       const value = states[index]?.[variable];
       const isUp = world.nodes.get(node)?.up !== false;
       const name = isUp ? (value === undefined ? undefined : wordAt(value, node)) : 'down';
-      const last = found.at(-1);
-      if (last !== undefined && (name === undefined || last.name === name)) continue;
+      const last = found.at(-1)?.to === run.steps.length ? found.at(-1) : undefined;
+      // Without a word, a phase goes on, but a restart ends `down`.
+      if (last?.name === name || (name === undefined && last?.name !== 'down')) continue;
       if (last !== undefined) found[found.length - 1] = { ...last, to: index - 1 };
       if (name !== undefined) found.push({ from: index - 1, to: run.steps.length, name });
     }

@@ -51,7 +51,11 @@ function mainClause(
       const sent = sentBy(effects);
       return sent.length > 0
         ? [strong(node), ' sends ', ...sent]
-        : [strong(node), ' times out: ', code(event.timer)];
+        : [
+            strong(node),
+            ' times out',
+            ...(event.timer === 'timeout' ? [] : [': ', code(event.timer)]),
+          ];
     }
     case 'call':
       return [strong(node), ' invokes ', value(operationText(event.operation, lesson))];

@@ -5,7 +5,7 @@ import { hasSpecification } from '../../harness/conformance/model/no-specificati
 import type { Falsehood, State } from '../../harness/tla/spec.ts';
 import type { PropertyText } from './data.ts';
 import { contradiction } from './false-conjuncts.ts';
-import { historyOf, operationText } from './history.ts';
+import { historyOf, operationText, outputText } from './history.ts';
 import { falseInvariants, type Located } from './observe.ts';
 import type { FalsePlace, Lamp, Verdict } from './playback.ts';
 import type { Play } from './player.ts';
@@ -86,9 +86,10 @@ function wordsOf(found: Finding, { lesson }: Play['model']): Words {
       if (stuck?.outcome !== 'ok') return ['Their history is not linearizable.'];
       // A client's name gains a prime with each call whose outcome is unknown.
       const client = String(stuck.process).replace(/'+$/, '');
-      const why = `no order of the operations explains the result of ${client}'s `;
+      const why = `no order of the operations explains why ${client}'s `;
       const operation = value(operationText(stuck.input, lesson));
-      return [`Their history is not linearizable: ${why}`, operation, '.'];
+      const result = value(outputText(stuck.input, stuck.output, lesson));
+      return [`Their history is not linearizable: ${why}`, operation, ' returns ', result, '.'];
     }
     default: {
       // A reader who edits the code needs the whole message of its exception.

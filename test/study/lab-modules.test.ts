@@ -6,7 +6,7 @@ import { labFolder, labNames } from '../../scripts/new/lab-files.ts';
 import { linesOfFrame } from '../../study/browser/lab-marks.ts';
 import { collectLab } from '../../study/collect/lab-data.ts';
 import { type Edit, edited } from './lab-answers.ts';
-import { grade, indexOf, solvedText, withModule } from './lab-grade.ts';
+import { draft, grade, indexOf, solvedText, withModule } from './lab-grade.ts';
 
 beforeAll(() => loadGrammar(grammarFiles));
 
@@ -49,6 +49,12 @@ test.each([
   ['lock', 'FALSE', /too strong/],
   ['counter', 'Cardinality({answers[i] : i \\in DOMAIN answers}) = Len(answers)', /too weak/],
   ['counter', '\\A i \\in DOMAIN answers : answers[i] \\in 1..begun', /too weak/],
+  [
+    'counter',
+    '\\A i, j \\in DOMAIN answers : answers[i] <= begun /\\ (i # j => answers[i] # answers[j])',
+    /too weak.*before the call/,
+  ],
+  ['counter', '\\A a \\in answers : a \\in 1..begun', /a sequence is not a set/],
   ['counter', '\\A i \\in DOMAIN answers : answers[i] = i', /too strong/],
   [
     'register',
@@ -72,6 +78,13 @@ test.each([
     formula,
   ]);
   expect(words).toMatch(verdict);
+});
+
+test('the register refutes a module that counts old acknowledgements', async () => {
+  const lab = labFolder('lab-register');
+  const text = edited(draft('register-module'), [['"store" /\\ m.id = id[c]', '"store"']]);
+  const { words } = await grade(lab, text, { stage: indexOf(lab, 'module') });
+  expect(words).toMatch(/^LinearizableProp/);
 });
 
 const consume: Edit = [
@@ -145,6 +158,19 @@ test.each<readonly [string, string, RegExp, ...Edit[]]>([
     verdict: 'violation',
     words: expect.stringMatching(words),
   });
+});
+
+test("locates an error below ENABLED in the learner's file", async () => {
+  const { words } = await gradeEdited('lock', '3', [
+    /UNCHANGED queue(?=\n====)/,
+    "queue' = Tail(queue)",
+  ]);
+  expect(words).toMatch(/in: Tail\(queue\)\s+at +Lock\.tla/);
+});
+
+test("names a message's nodes in a module's run", async () => {
+  const { recording } = await gradeEdited('counter', 'module', ['m.id > last', 'm.id >= last']);
+  expect(JSON.stringify(recording?.timeline)).toMatch(/OnAdd\(Add from \w+ to server\)/);
 });
 
 const usualNames =

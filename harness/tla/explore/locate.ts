@@ -151,6 +151,7 @@ function inside(expr: Expr, place: Place, scene: Scene): LocatedError | undefine
     case 'builtin':
       if (expr.name === "'")
         return inValue(expr.args[0] as Expr, { ...place, reading: 'next' }, scene);
+      if (expr.name === 'ENABLED') return inEnabled(expr.args[0] as Expr, place, scene);
       return firstOf(expr.args, place, scene);
     case 'except':
       return firstOf(
@@ -170,6 +171,13 @@ function inside(expr: Expr, place: Place, scene: Scene): LocatedError | undefine
     default:
       return firstOf(parts(expr), place, scene);
   }
+}
+
+/** The action starts in the state in which ENABLED is read. */
+function inEnabled(action: Expr, place: Place, scene: Scene): LocatedError | undefined {
+  const before = place.reading === 'next' ? scene.after : scene.before;
+  const reading = 'current';
+  return inAction(action, { ...place, reading }, { ...scene, before, reading }, 'action');
 }
 
 function isParameter(found: LocatedError, body: Expr): boolean {

@@ -139,6 +139,10 @@ export const forms: Readonly<Record<'invalid' | 'mayBeValid' | 'evaluated', read
       /^Attempted to (?:select field|apply tuple to a non).*\.(?:length|size)\b/s,
       'the size is Len(s) for a sequence, and Cardinality(S) for a set',
     ],
+    [
+      /non-enumerable quantifier bound\n<</,
+      'a sequence is not a set: write \\A i \\in DOMAIN s, and s[i] for the element',
+    ],
     [/argument of \+ should be an integer.*"/s, 'strings are joined by \\o'],
     [
       /reads (\w+)' before it has a value.*\b\1(?:'(?:\[[^\]]*\]|\.\w+)+|(?:\[[^\]]*\]|\.\w+)+')\s*=/s,

@@ -92,7 +92,7 @@ const consume: Edit = [
   "UNCHANGED phase /\\ messages' = messages \\ {m}",
 ];
 
-test.each<readonly [string, string, RegExp, ...Edit[]]>([
+test.each<[string, string, RegExp, ...Edit[]]>([
   ['lock', 'accepts an old Release', /^MutualExclusionInv/, ['owner = m.source', 'TRUE']],
   ['lock', 'removes a message', /^MessagesStayProp/, consume],
   ['lock', 'accepts an old Grant', /^PhasesProp/, ['phase[m.dest] = "waiting"', 'TRUE']],
@@ -177,7 +177,7 @@ const usualNames =
   'vars Spec TypeOK Move Asks IsGranted Stage Scope Start Nodes Sent Changed MutualExclusionInv';
 const definitions = usualNames.replaceAll(' ', ' == 0\n').concat(' == 0\n');
 
-test.each<readonly [string, string, string, ...Edit[]]>([
+test.each<[string, string, string, ...Edit[]]>([
   ['lock', '4', 'defines the usual names', ['\n====', `\n${definitions}Next == 0\nphase == 0$&`]],
   ['lock', '4', 'calls its queue otherwise', [/queue/g, 'waiting']],
   [
